@@ -62,11 +62,15 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
-    <!-- The quick compiler alone: tests begin much and repeat little, and take two thirds of the time with it. -->
-    <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
+    <!-- Test JVMs are short-lived and share few cores, so C2 and a concurrent collector cost more than they save. -->
+    <tests.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jit>
+    <tests.jvm>${tests.jit} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</tests.jvm>
 
-    <!-- Tags of tests that aren't run; CI runs the thorough ones too, see the profile. -->
-    <tests.excluded>thorough | installation | database</tests.excluded>
+    <!-- Test selection; the profiles named-it and system change it. See CONTRIBUTING.md. -->
+    <tests.unit.phase>test</tests.unit.phase>
+    <tests.it.tags>!system</tests.it.tags>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencyManagement>
@@ -229,17 +233,24 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>-Xshare:auto ${surefire.jit} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</argLine>
+            <!-- The JDK rejects this launch mechanism, so a unit test that starts a process fails. -->
+            <argLine>${tests.jvm} -Djdk.lang.Process.launchMechanism=FORBIDDEN_IN_UNIT_TESTS</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${tests.unit.phase}</phase>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
+          <!-- The Spring Boot parent binds the goals and puts target/classes, not the repackaged jar, on the class path. -->
           <configuration>
-            <excludedGroups>${tests.excluded}</excludedGroups>
-            <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</argLine>
+            <groups>${tests.it.tags}</groups>
+            <argLine>${tests.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -307,6 +318,10 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
     </plugins>
   </build>
 
@@ -338,15 +353,25 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- -Dit.test=NAME runs only the named integration or system tests. -->
     <profile>
-      <id>ci</id>
+      <id>named-it</id>
       <activation>
         <property>
-          <name>env.CI</name>
+          <name>it.test</name>
         </property>
       </activation>
       <properties>
-        <tests.excluded>installation | database</tests.excluded>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.it.tags/>
+      </properties>
+    </profile>
+    <!-- -Psystem runs the tests that a plain verify leaves out, and only those. -->
+    <profile>
+      <id>system</id>
+      <properties>
+        <tests.unit.phase>none</tests.unit.phase>
+        <tests.it.tags>system</tests.it.tags>
       </properties>
     </profile>
   </profiles>

@@ -89,7 +89,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- The tests wait for servers most of the time, and leave the processors to the others. -->
           <forkCount>3</forkCount>

@@ -122,7 +122,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- The tests of faults wait for time-outs, and leave the processors to the others. -->
           <forkCount>3</forkCount>

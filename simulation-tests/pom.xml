@@ -13,7 +13,7 @@
 
   <properties>
     <!-- Thousands of simulated hours: here the thorough compiler pays. -->
-    <surefire.jit/>
+    <tests.jit/>
   </properties>
 
   <dependencies>

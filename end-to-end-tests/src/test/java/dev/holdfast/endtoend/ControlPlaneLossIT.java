@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.json.JsonMapper;
 
 @ExtendWith(SharedQuickstart.class)
-@Tag("thorough")
+@Tag("system")
 class ControlPlaneLossIT {
 
     /** For a service to be started again and to have caught up. */

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The PostgreSQL cluster under faults, with writers through the gateway and sessions from before the fault. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("thorough")
+@Tag("system")
 class DatabaseFailoverIT {
 
     private static final Duration WHOLE_LIMIT = Duration.ofMinutes(2);

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The PostgreSQL cluster on networks of its own: cut off, and with the control plane dying while it acts, or gone. */
-@Tag("installation")
-@Tag("database")
+@Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith({NetworkNamespaceCondition.class, SharedSpreadSuite.class})
 class DatabaseInstallationIT {

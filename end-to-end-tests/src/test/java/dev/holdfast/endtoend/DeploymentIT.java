@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Releases of the sample node on two hosts, under load. */
 @ExtendWith(SharedQuickstart.class)
+@Tag("system")
 class DeploymentIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

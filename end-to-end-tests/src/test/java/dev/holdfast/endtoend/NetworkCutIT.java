@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Observers whose network is cut, not their process: they run on, and their packets get lost without an answer. */
-@Tag("installation")
+@Tag("system")
 @ExtendWith({NetworkNamespaceCondition.class, SharedSpreadSuite.class})
 class NetworkCutIT {
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @ExtendWith(SharedQuickstart.class)
-@Tag("thorough")
+@Tag("system")
 class NodeFailureIT {
 
     /** What the sample cluster declares: fall 3 × interval 500 ms + timeout 300 ms. */

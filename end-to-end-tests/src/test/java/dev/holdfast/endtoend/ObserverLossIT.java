@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedQuickstart.class)
-@Tag("thorough")
+@Tag("system")
 class ObserverLossIT {
 
     private static final String TRANSITIONS = "NODE_BECAME_.*|NODE_HEALTH_.*";

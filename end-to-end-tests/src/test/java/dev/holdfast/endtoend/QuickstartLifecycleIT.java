@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-@Tag("thorough")
+@Tag("system")
 class QuickstartLifecycleIT {
 
     @Test

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Releases and evacuations over two regions, under load at the global gateway. */
-@Tag("installation")
+@Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RegionalDeploymentIT {
 

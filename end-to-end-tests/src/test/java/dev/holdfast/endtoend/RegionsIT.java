@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Two regions behind a global gateway, with users and writers into a database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("thorough")
+@Tag("system")
 class RegionsIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the status page shows of regions that are evacuated, and lets operators do about them. The services are pretended. */
 @ExtendWith(ChromiumCondition.class)
-@Tag("thorough")
+@Tag("system")
 class RegionsPageIT {
 
     private static final String IMPACT = """

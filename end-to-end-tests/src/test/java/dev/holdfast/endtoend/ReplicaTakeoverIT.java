@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Work that one replica has begun and another ends: the first is frozen, and so can't even say that it is gone. */
-@Tag("installation")
+@Tag("system")
 @ExtendWith({NetworkNamespaceCondition.class, SharedSpreadSuite.class})
 class ReplicaTakeoverIT {
 

@@ -1,0 +1,72 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.topology.HashKey;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests of one user go to one node. */
+class AffinityIT {
+
+    private final List<TestNode> nodes =
+            List.of(new TestNode("node-1"), new TestNode("node-2"), new TestNode("node-3"));
+    private TestGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        gateway = TestGateway.start(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.close();
+        nodes.forEach(TestNode::close);
+    }
+
+    @Test
+    void byAHeader() {
+        gateway.declare(
+                Settings.withAffinity(Optional.of(new HashKey(Optional.of("X-User"), Optional.empty()))), nodes);
+        Set<String> all = new TreeSet<>();
+        for (int user = 0; user < 20; user++) {
+            Set<String> its = servedBy("X-User", "user-" + user);
+            assertThat(its).hasSize(1);
+            all.addAll(its);
+        }
+        assertThat(all).hasSize(3);
+    }
+
+    @Test
+    void byACookieAndElsewhereWhenItsNodeIsGone() {
+        gateway.declare(Settings.withAffinity(Optional.of(new HashKey(Optional.empty(), Optional.of("cart")))), nodes);
+        String node = servedBy("Cookie", "theme=dark; cart=17").iterator().next();
+        nodes.stream().filter(one -> one.name().equals(node)).forEach(TestNode::kill);
+        assertThat(servedBy("Cookie", "theme=light; cart=17")).hasSize(1).doesNotContain(node);
+    }
+
+    @Test
+    void byTheClientsAddressWhereNothingElseIsThere() {
+        gateway.declare(Settings.withAffinity(Optional.empty()), nodes);
+        assertThat(servedBy("X-Other", "1")).isEqualTo(servedBy("X-Other", "2")).hasSize(1);
+    }
+
+    private Set<String> servedBy(String header, String value) {
+        Set<String> names = new TreeSet<>();
+        for (int i = 0; i < 5; i++) {
+            names.add(gateway.send(HttpRequest.newBuilder(gateway.url("/")).header(header, value))
+                    .headers()
+                    .firstValue("x-served-by")
+                    .orElseThrow());
+        }
+        return names;
+    }
+}

@@ -1,0 +1,293 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.store.StateChange;
+import dev.holdfast.model.topology.Balancing;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.Limits;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.RegionPolicy;
+import dev.holdfast.model.topology.RegionPreference;
+import dev.holdfast.store.StoreFixtures;
+import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** A global gateway before two regional ones, each with a node of the shop in its region. */
+class GlobalGatewayIT {
+
+    private static final ClusterId GATEWAYS = new ClusterId("gateways");
+
+    private static final RegionId EU = new RegionId("eu");
+
+    private static final RegionId US = new RegionId("us");
+
+    private static final JournalEntry REGION_CHANGED = JournalEntry.of(EventType.REGION_DECLARED, "test", "changed");
+
+    private static final JournalEntry CLUSTER_CHANGED = JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "changed");
+
+    private static final int REQUESTS = 20;
+
+    private static final String REFUSED = "x-holdfast-refused";
+
+    private static final InMemoryClusterStateStore store = TestGateway.newStore();
+
+    @SuppressWarnings("NullAway.Init") // Started before all tests.
+    private static TestGateway eu;
+
+    @SuppressWarnings("NullAway.Init") // Started before all tests.
+    private static TestGateway us;
+
+    @SuppressWarnings("NullAway.Init") // Started before all tests.
+    private static TestGateway global;
+
+    private final TestNode inEu = new TestNode("shop-eu");
+    private final TestNode inUs = new TestNode("shop-us");
+
+    @BeforeAll
+    static void start(@TempDir Path euFolder, @TempDir Path usFolder, @TempDir Path globalFolder) {
+        eu = regional(euFolder, EU);
+        us = regional(usFolder, US);
+        global = TestGateway.start(
+                store,
+                globalFolder,
+                "--holdfast.gateway.role=GLOBAL",
+                "--holdfast.gateway.regional-gateways=" + GATEWAYS);
+    }
+
+    private static TestGateway regional(Path folder, RegionId region) {
+        return TestGateway.start(
+                store,
+                folder,
+                "--holdfast.gateway.region=" + region,
+                "--holdfast.gateway.zone=a",
+                "--holdfast.gateway.trusted-proxies=127.0.0.1");
+    }
+
+    @AfterAll
+    static void stop() {
+        List.of(global, eu, us).forEach(TestGateway::close);
+    }
+
+    @BeforeEach
+    void declare() {
+        for (RegionId region : List.of(EU, US)) {
+            change(REGION_CHANGED.about(region), change -> change.put(StoreFixtures.region(region.value(), "a")));
+        }
+        declare(
+                TestGateway.SHOP,
+                Settings.with(preferring(RegionPolicy.OWN, List.of())),
+                Map.of(EU, inEu.address(), US, inUs.address()));
+        declare(
+                GATEWAYS,
+                Settings.with(preferring(RegionPolicy.PRIORITY, List.of(EU, US)))
+                        .change()
+                        .routes(List.of())
+                        .build(),
+                Map.of(EU, address(eu), US, address(us)));
+        awaitTables();
+    }
+
+    /** With everything that was known of them: controls, verdicts, ejections. */
+    @AfterEach
+    void forget() {
+        for (ClusterId cluster : List.of(TestGateway.SHOP, GATEWAYS)) {
+            change(CLUSTER_CHANGED.about(cluster), change -> change.delete(cluster));
+        }
+        for (RegionId region : List.of(EU, US)) {
+            change(REGION_CHANGED.about(region), change -> change.delete(region));
+        }
+        awaitTables();
+        List.of(inEu, inUs).forEach(TestNode::close);
+    }
+
+    private static void change(JournalEntry entry, Consumer<StateChange> work) {
+        store.change(change -> {
+            change.record(entry);
+            work.accept(change);
+            return true;
+        });
+    }
+
+    private static Endpoint address(TestGateway gateway) {
+        return new Endpoint("127.0.0.1", gateway.process().dataPort());
+    }
+
+    private static Balancing preferring(RegionPolicy policy, List<RegionId> order) {
+        return Balancing.DEFAULT.with(new RegionPreference(policy, order, Map.of()));
+    }
+
+    /** Declares the cluster with one healthy node in each region. */
+    private static void declare(ClusterId cluster, ClusterSettings settings, Map<RegionId, Endpoint> addresses) {
+        change(CLUSTER_CHANGED.about(cluster), change -> {
+            change.put(new Cluster(cluster, settings, Revision.NONE));
+            addresses.forEach((region, address) -> {
+                Node node = StoreFixtures.node(cluster + "-" + region, cluster.value(), region.value(), "a");
+                change.put(at(address, node.withSynchronisedIn(Optional.of(0L))));
+                change.put(StoreFixtures.healthy(node.id().value()));
+            });
+        });
+    }
+
+    private static Node at(Endpoint address, Node node) {
+        return new Node(
+                node.id(),
+                node.cluster(),
+                node.region(),
+                node.zone(),
+                address,
+                node.weight(),
+                node.failover(),
+                node.labels(),
+                node.adminState(),
+                node.synchronisedIn(),
+                node.version());
+    }
+
+    private static void awaitTables() {
+        List.of(eu, us, global).forEach(TestGateway::awaitTable);
+    }
+
+    private void ask(TestNode expected) {
+        for (int i = 0; i < REQUESTS; i++) {
+            HttpResponse<String> answer = global.get("/offers?page=2");
+            assertThat(answer.statusCode()).isEqualTo(200);
+            assertThat(answer.body()).isEqualTo(expected.name() + " GET /offers?page=2");
+        }
+    }
+
+    @Test
+    void nodesHearOverBothGatewaysWhoAsksAndForWhat() {
+        inEu.behave((request, response) -> response.sendString(Mono.just(String.join(
+                " | ",
+                request.requestHeaders().getAll("X-Forwarded-For").toString(),
+                request.requestHeaders().getAll("X-Forwarded-Host").toString(),
+                request.requestHeaders().getAll("X-Forwarded-Proto").toString(),
+                request.requestHeaders().getAll("Host").toString()))));
+        try (RawClient client = new RawClient(global, "127.0.0.7")) {
+            client.send("GET / HTTP/1.1\r\nHost: shop.example:81\r\nConnection: close\r\n"
+                    + RawClient.lines("X-Forwarded-For: 6.6.6.6", "X-Forwarded-Proto: https")
+                    + "\r\n");
+            assertThat(client.received())
+                    .endsWith("[127.0.0.7, 127.0.0.1] | [shop.example:81] | [http] | [shop.example:81]");
+        }
+    }
+
+    @Test
+    void aRegionThatIsOffGetsNothingFromThenOn() {
+        ask(inEu);
+        change(REGION_CHANGED.about(EU), change -> change.put(StoreFixtures.off(EU.value())));
+        awaitTables();
+        int before = inEu.arrivals();
+        ask(inUs);
+        assertThat(inEu.arrivals()).isEqualTo(before);
+    }
+
+    @Test
+    void usersNoticeNothingWhenTheGatewaysOfARegionDie() {
+        ask(inEu);
+        // In its place nothing listens. Stopping the gateway itself would stop threads that all in this JVM share.
+        TestNode dead = new TestNode("dead");
+        dead.kill();
+        NodeId gateway = new NodeId(GATEWAYS + "-" + EU);
+        JournalEntry entry = CLUSTER_CHANGED.about(GATEWAYS, gateway);
+        change(
+                entry,
+                change -> change.put(at(dead.address(), change.node(gateway).orElseThrow())));
+        awaitTables();
+        // Nobody has found it down yet: requests find out by themselves.
+        ask(inUs);
+
+        change(
+                entry,
+                change -> change.put(new NodeHealth(
+                        gateway,
+                        HealthStatus.UNHEALTHY,
+                        Optional.of(HealthStatus.UNHEALTHY),
+                        1,
+                        change.now(),
+                        "test",
+                        change.health(gateway).orElseThrow().version())));
+        awaitTables();
+        assertThat(global.activity().of(gateway).takesTraffic()).isFalse();
+        ask(inUs);
+    }
+
+    @Test
+    void aServiceThatFailsInOneRegionIsServedFromTheOther() {
+        inEu.behave(TestNode.status(503));
+        ask(inUs);
+    }
+
+    @Test
+    void aRegionThatRefusesWhatIsTooMuchIsNotTakenForBroken() {
+        Sinks.Empty<Void> released = Sinks.empty();
+        inEu.behave((request, response) -> response.sendString(released.asMono().then(Mono.just("late"))));
+        limitShop(new Limits(Optional.empty(), Optional.of(1), false));
+        CompletableFuture<HttpResponse<String>> held = global.client()
+                .sendAsync(
+                        HttpRequest.newBuilder(global.url("/"))
+                                .POST(HttpRequest.BodyPublishers.noBody())
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+        Awaitility.await().until(() -> inEu.arrivals() == 1);
+
+        assertThat(eu.post("/", "").headers().map()).containsKey(REFUSED);
+        for (int i = 0; i < REQUESTS; i++) {
+            HttpResponse<String> refused = global.post("/", "");
+            assertThat(refused.statusCode()).isEqualTo(503);
+            assertThat(refused.headers().map()).containsKey("retry-after").doesNotContainKey(REFUSED);
+        }
+        assertThat(global.get("/").body()).as("another region is asked").isEqualTo("shop-us GET /");
+
+        released.tryEmitEmpty();
+        assertThat(held.join().body()).isEqualTo("late");
+        limitShop(Limits.NONE);
+        inEu.behave(inEu.answering());
+        ask(inEu);
+    }
+
+    private static void limitShop(Limits limits) {
+        change(CLUSTER_CHANGED.about(TestGateway.SHOP), change -> {
+            Cluster known = change.cluster(TestGateway.SHOP).orElseThrow();
+            change.put(new Cluster(
+                    known.id(), known.settings().change().limits(limits).build(), known.version()));
+        });
+        awaitTables();
+    }
+
+    @Test
+    void aNodeCanNotRefuseInTheNameOfItsGateway() {
+        inEu.behave((request, response) ->
+                response.status(503).header(REFUSED, "true").sendString(Mono.just("mine")));
+        HttpResponse<String> answer = eu.post("/", "");
+        assertThat(answer.body()).isEqualTo("mine");
+        assertThat(answer.headers().map()).doesNotContainKey(REFUSED);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.NodeProtocol;
+import io.grpc.Context;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real calls to a real server of gRPC's own health service, through the gateway. */
+class GrpcIT {
+
+    private static final Metadata.Key<String> COST = Metadata.Key.of("x-cost", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final HealthStatusManager health = new HealthStatusManager();
+
+    @SuppressWarnings("NullAway.Init") // Started before all tests.
+    private static Server server;
+
+    @SuppressWarnings("NullAway.Init") // Started before all tests.
+    private static TestGateway gateway;
+
+    @SuppressWarnings("NullAway.Init") // Opened before all tests.
+    private static ManagedChannel channel;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        server = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
+                .addService(health.getHealthService())
+                .intercept(new Pricing())
+                .build()
+                .start();
+        gateway = TestGateway.start(folder);
+        gateway.declare(
+                Settings.patient(false).change().protocol(NodeProtocol.H2C).build(), List.of());
+        gateway.addNode("rpc", new Endpoint("127.0.0.1", server.getPort()));
+        channel = Grpc.newChannelBuilder(
+                        "127.0.0.1:" + gateway.process().dataPort(), InsecureChannelCredentials.create())
+                .build();
+    }
+
+    @AfterAll
+    static void stop() {
+        channel.shutdownNow();
+        gateway.close();
+        server.shutdownNow();
+    }
+
+    /** Tells with the end of each call what it has cost, by a trailer that nothing has announced. */
+    private static final class Pricing implements ServerInterceptor {
+
+        @Override
+        public <A, B> ServerCall.Listener<A> interceptCall(
+                ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
+            return next.startCall(
+                    new SimpleForwardingServerCall<>(call) {
+                        @Override
+                        public void close(Status status, Metadata trailers) {
+                            trailers.put(COST, "7");
+                            super.close(status, trailers);
+                        }
+                    },
+                    headers);
+        }
+    }
+
+    private static HealthCheckRequest about(String service) {
+        return HealthCheckRequest.newBuilder().setService(service).build();
+    }
+
+    private static HealthGrpc.HealthBlockingStub calls() {
+        return HealthGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void passesCallsOnWithAllTheirTrailers() {
+        AtomicReference<Metadata> headers = new AtomicReference<>();
+        AtomicReference<Metadata> trailers = new AtomicReference<>();
+        HealthCheckResponse answer = calls().withInterceptors(
+                        MetadataUtils.newCaptureMetadataInterceptor(headers, trailers))
+                .check(about(""));
+        assertThat(answer.getStatus()).isEqualTo(ServingStatus.SERVING);
+        assertThat(trailers.get().get(COST)).isEqualTo("7");
+    }
+
+    @Test
+    void passesErrorsOnAsTheyAre() {
+        assertThatThrownBy(() -> calls().check(about("nobody")))
+                .isInstanceOfSatisfying(StatusRuntimeException.class, e -> {
+                    assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
+                    assertThat(Objects.requireNonNull(e.getTrailers()).get(COST))
+                            .isEqualTo("7");
+                });
+    }
+
+    @Test
+    void passesEachMessageOfAStreamOnAtOnceAndTellsTheNodeWhenNobodyListens() {
+        health.setStatus("shop", ServingStatus.SERVING);
+        try (Context.CancellableContext call = Context.current().withCancellation()) {
+            Iterator<HealthCheckResponse> changes =
+                    call.wrap(() -> calls().watch(about("shop"))).call();
+            assertThat(changes.next().getStatus()).isEqualTo(ServingStatus.SERVING);
+            health.setStatus("shop", ServingStatus.NOT_SERVING);
+            assertThat(changes.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
+            assertThat(outstanding()).isEqualTo(1);
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+        await().atMost(Duration.ofSeconds(10)).until(() -> outstanding() == 0);
+    }
+
+    private static int outstanding() {
+        return gateway.activity().of(new NodeId("rpc")).outstanding();
+    }
+}

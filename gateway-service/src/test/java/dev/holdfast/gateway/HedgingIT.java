@@ -1,0 +1,154 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.model.topology.NodeId;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.adapter.JdkFlowAdapter;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Clients give up before a try or the whole request would time out: only another node that is asked early can help them. */
+class HedgingIT {
+
+    private static final int ENOUGH_TO_KNOW_THE_CLUSTER = 40;
+
+    /** Long after another node would be asked. */
+    private static final Duration SLOW = Duration.ofMillis(500);
+
+    private final List<TestNode> nodes =
+            List.of(new TestNode("node-1"), new TestNode("node-2"), new TestNode("node-3"));
+    private TestGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        gateway = TestGateway.start(folder);
+        gateway.declare(Settings.patient(true), nodes);
+        for (int i = 0; i < ENOUGH_TO_KNOW_THE_CLUSTER; i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.close();
+        nodes.forEach(TestNode::close);
+    }
+
+    @Test
+    void anotherNodeAnswersForOneThatHangs() {
+        nodes.get(1).behave(TestNode.hanging());
+        for (int i = 0; i < 12; i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+        assertThat(nodes.get(1).arrivals()).isGreaterThan(ENOUGH_TO_KNOW_THE_CLUSTER / nodes.size());
+        await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
+    }
+
+    @Test
+    void aRequestThatWasUnderWayWhenItsNodeFrozeIsAnsweredByAnother() {
+        CompletableFuture<TestNode> asked = new CompletableFuture<>();
+        nodes.forEach(node -> {
+            TestNode.Behaviour answering = node.answering();
+            node.behave((request, response) -> request.uri().equals("/held") && asked.complete(node)
+                    ? Mono.never()
+                    : answering.apply(request, response));
+        });
+        CompletableFuture<HttpResponse<String>> held = gateway.client()
+                .sendAsync(HttpRequest.newBuilder(gateway.url("/held")).build(), HttpResponse.BodyHandlers.ofString())
+                .orTimeout(10, TimeUnit.SECONDS);
+        TestNode freezing = asked.join();
+        for (int i = 0; i < nodes.size(); i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+        freezing.behave(TestNode.hanging());
+        assertThat(held.join().body()).doesNotStartWith(freezing.name()).endsWith(" GET /held");
+    }
+
+    /** What users take to send something says nothing of the nodes. */
+    @Test
+    void slowUploadsDoNotMakeAnybodyWaitForANodeThatHangs() {
+        nodes.forEach(node -> {
+            TestNode.Behaviour answering = node.answering();
+            node.behave((request, response) ->
+                    request.receive().then(Mono.defer(() -> Mono.from(answering.apply(request, response)))));
+        });
+        List<CompletableFuture<HttpResponse<String>>> uploads = IntStream.range(0, ENOUGH_TO_KNOW_THE_CLUSTER)
+                .mapToObj(number -> upload())
+                .toList();
+        assertThat(uploads)
+                .allSatisfy(upload -> assertThat(upload.join().statusCode()).isEqualTo(200));
+        nodes.get(1).behave(slowly(nodes.get(1)));
+        for (int i = 0; i < nodes.size(); i++) {
+            assertThat(gateway.get("/").body()).doesNotStartWith("node-2");
+        }
+    }
+
+    /** Lasts three times as long as the answer of a slow node. */
+    private CompletableFuture<HttpResponse<String>> upload() {
+        ByteBuffer part = ByteBuffer.wrap(new byte[] {'x'});
+        Flux<ByteBuffer> parts =
+                Flux.concat(Mono.just(part), Mono.delay(SLOW.multipliedBy(3)).thenReturn(part.duplicate()));
+        return gateway.client()
+                .sendAsync(
+                        HttpRequest.newBuilder(gateway.url("/upload"))
+                                .POST(HttpRequest.BodyPublishers.fromPublisher(
+                                        JdkFlowAdapter.publisherToFlowPublisher(parts), 2))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .orTimeout(10, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void aNodeThatHangsIsEjectedForIt() {
+        nodes.get(1).behave(TestNode.hanging());
+        await().until(() -> gateway.get("/").statusCode() == 200
+                && gateway.activity().of(new NodeId("node-2")).ejectedUntil().isPresent());
+    }
+
+    @Test
+    void theSlowAnswerCountsWhenTheOtherNodeFails() {
+        nodes.forEach(node -> node.behave(TestNode.status(503)));
+        nodes.get(0).behave(slowly(nodes.get(0)));
+        for (int i = 0; i < 3; i++) {
+            assertThat(gateway.get("/").body()).startsWith("node-1 ");
+        }
+    }
+
+    @Test
+    void whatMayChangeSomethingIsAskedOnce() {
+        nodes.forEach(node -> node.behave(slowly(node)));
+        int before = TestNode.arrivals(nodes);
+        assertThat(gateway.send(HttpRequest.newBuilder(gateway.url("/order/1")).DELETE())
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(gateway.post("/order", "one").statusCode()).isEqualTo(200);
+        assertThat(TestNode.arrivals(nodes) - before).isEqualTo(2);
+    }
+
+    @Test
+    void nobodyIsAskedTwiceWhereTheClusterDoesNotWantIt() {
+        gateway.redeclare(Settings.patient(false));
+        nodes.forEach(node -> node.behave(slowly(node)));
+        int before = TestNode.arrivals(nodes);
+        assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        assertThat(TestNode.arrivals(nodes) - before).isEqualTo(1);
+    }
+
+    private static TestNode.Behaviour slowly(TestNode node) {
+        return (request, response) -> Mono.delay(SLOW).thenMany(node.answering().apply(request, response));
+    }
+}

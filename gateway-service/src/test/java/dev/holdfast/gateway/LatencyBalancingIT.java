@@ -1,0 +1,59 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.topology.Balancing;
+import dev.holdfast.model.topology.BalancingPolicy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
+
+/** With LEAST_REQUEST, nodes that take long or fail get little. */
+class LatencyBalancingIT {
+
+    private static final int REQUESTS = 60;
+
+    private final List<TestNode> nodes =
+            List.of(new TestNode("node-1"), new TestNode("node-2"), new TestNode("node-3"));
+    private TestGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        gateway = TestGateway.start(folder);
+        gateway.declare(Settings.with(new Balancing(BalancingPolicy.LEAST_REQUEST, Optional.empty(), 50)), nodes);
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.close();
+        nodes.forEach(TestNode::close);
+    }
+
+    @Test
+    void aSlowNodeGetsFewRequests() {
+        TestNode slow = nodes.getFirst();
+        slow.behave((request, response) ->
+                Mono.delay(Duration.ofMillis(400)).thenMany(slow.answering().apply(request, response)));
+        for (int i = 0; i < REQUESTS; i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+        assertThat(slow.arrivals()).isLessThan(REQUESTS / nodes.size() / 2);
+    }
+
+    @Test
+    void aNodeThatFailsQuicklyIsNotTakenForAQuickOne() {
+        TestNode failing = nodes.getFirst();
+        failing.behave(TestNode.status(503));
+        for (int i = 0; i < REQUESTS; i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+        // Five in a row would eject it.
+        assertThat(failing.arrivals()).isLessThan(5);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.MirrorSettings;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Priority;
+import dev.holdfast.model.topology.RateLimit;
+import dev.holdfast.model.topology.Route;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
+
+/** Copies of requests to the cluster shop, as the nodes of shop-next see them. */
+class MirrorIT {
+
+    private static final ClusterId NEXT = new ClusterId("shop-next");
+
+    private final List<TestNode> nodes = List.of(new TestNode("node-1"));
+    private final List<TestNode> next = List.of(new TestNode("next-1"), new TestNode("next-2"));
+
+    /** By path: whose copy it was, and its body. */
+    private final Map<String, String> copies = new ConcurrentHashMap<>();
+
+    private TestGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        // A body that a node doesn't want to the end is not copied.
+        nodes.forEach(node -> node.behave((request, response) -> request.receive()
+                .then(response.sendString(Mono.just("node-1 " + request.method()))
+                        .then())));
+        gateway = TestGateway.start(folder);
+        gateway.declare(mirrored(Settings.fast(), NEXT), nodes);
+        // It would copy back what it gets, if that was ever done with copies.
+        gateway.declare(NEXT, mirrored(Settings.withoutRoutes(), TestGateway.SHOP), next);
+        next.forEach(node -> node.behave((request, response) -> request.receive()
+                .aggregate()
+                .asString()
+                .defaultIfEmpty("")
+                .flatMap(body -> {
+                    copies.put(request.uri(), request.requestHeaders().get("X-Holdfast-Mirror-Of") + ": " + body);
+                    return response.sendString(Mono.just("seen by nobody")).then();
+                })));
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.close();
+        nodes.forEach(TestNode::close);
+        next.forEach(TestNode::close);
+    }
+
+    private static ClusterSettings mirrored(ClusterSettings settings, ClusterId cluster) {
+        return Settings.with(settings, Optional.empty(), Optional.of(new MirrorSettings(cluster, 100)));
+    }
+
+    @Test
+    void theOtherClusterGetsMarkedCopiesAndNobodySeesItsAnswers() {
+        assertThat(gateway.get("/a?b=c").body()).startsWith("node-1 GET");
+        assertThat(gateway.post("/order", "two apples").body()).startsWith("node-1 POST");
+        assertThat(gateway.post("/upload", "x".repeat(300_000)).body()).startsWith("node-1 POST");
+        gateway.get("/last");
+        await().until(() -> copies.containsKey("/last") && copies.containsKey("/order"));
+        assertThat(copies)
+                .containsEntry("/a?b=c", "shop: ")
+                .containsEntry("/order", "shop: two apples")
+                .doesNotContainKey("/upload");
+        await().untilAsserted(() -> assertThat(gateway.outstanding(next)).isZero());
+        assertThat(TestNode.arrivals(nodes)).isEqualTo(4);
+    }
+
+    /** They are for the nodes of the one cluster, and for its users. */
+    @Test
+    void whatARouteSaysOfItsOwnClusterIsNoMatterForCopies() {
+        RateLimit three = new RateLimit(3, Duration.ofHours(1), 3, Optional.empty());
+        gateway.redeclare(mirrored(Settings.fast(), NEXT)
+                .change()
+                .routes(List.of(new Route("*", "/", Map.of("version", "v1"), Priority.NORMAL, Optional.of(three))))
+                .build());
+        gateway.label(nodes.getFirst(), Map.of("version", "v1"));
+        for (int i = 0; i < 3; i++) {
+            assertThat(gateway.get("/" + i).statusCode()).isEqualTo(200);
+        }
+        assertThat(gateway.get("/too-often").statusCode()).isEqualTo(429);
+        await().until(() -> copies.keySet().containsAll(List.of("/0", "/1", "/2")));
+    }
+
+    @Test
+    void usersDoNotNoticeAMirrorThatHangsOrFailsAndItsNodesAreAskedOnceOnly() {
+        next.forEach(node -> node.behave(TestNode.status(503)));
+        assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        await().until(() -> next.stream()
+                .anyMatch(node ->
+                        gateway.activity().lastFailure(new NodeId(node.name())).isPresent()));
+        assertThat(TestNode.arrivals(next)).isEqualTo(1);
+        next.forEach(node -> node.behave(TestNode.hanging()));
+        for (int i = 0; i < 10; i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        }
+        next.forEach(TestNode::kill);
+        assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+        gateway.store().change(change -> {
+            change.record(
+                    JournalEntry.of(EventType.CLUSTER_DELETED, "test", "gone").about(NEXT));
+            change.delete(NEXT);
+            return true;
+        });
+        gateway.awaitTable();
+        assertThat(gateway.get("/").statusCode()).isEqualTo(200);
+    }
+}

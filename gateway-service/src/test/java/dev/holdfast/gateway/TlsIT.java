@@ -1,0 +1,194 @@
+package dev.holdfast.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.gateway.tls.HttpsRedirect;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TlsIT {
+
+    private static final RawNode node = new RawNode();
+
+    @SuppressWarnings("NullAway.Init") // Filled before all tests.
+    private static Path keys;
+
+    @SuppressWarnings("NullAway.Init") // Started before all tests.
+    private static TestGateway gateway;
+
+    @BeforeAll
+    static void start(@TempDir Path gatewayFolder, @TempDir Path keysFolder) throws Exception {
+        keys = keysFolder;
+        makeKey("first");
+        makeKey("second");
+        gateway = TestGateway.start(
+                gatewayFolder,
+                bundle("first", "location=" + keys.resolve("first")),
+                bundle("first", "type=PKCS12"),
+                bundle("first", "password=" + TestKeys.PASSWORD),
+                bundle("second", "location=" + keys.resolve("second")),
+                bundle("second", "type=PKCS12"),
+                bundle("second", "password=" + TestKeys.PASSWORD),
+                "--spring.ssl.bundle.jks.first.reload-on-update=true",
+                "--spring.ssl.bundle.watch.file.quiet-period=10ms",
+                "--holdfast.gateway.tls.bundle=first",
+                "--holdfast.gateway.tls.server-name-bundles[0].server-name=second.example",
+                "--holdfast.gateway.tls.server-name-bundles[0].bundle=second",
+                "--holdfast.gateway.tls.redirect-port=0");
+        gateway.declare(Settings.patient(false), List.of());
+        gateway.addNode("raw", node.address());
+    }
+
+    private static String bundle(String name, String setting) {
+        return "--spring.ssl.bundle.jks." + name + ".keystore." + setting;
+    }
+
+    @AfterAll
+    static void stop() {
+        gateway.close();
+        node.close();
+    }
+
+    @AfterEach
+    void forget() {
+        node.forget();
+    }
+
+    private static void makeKey(String name) throws Exception {
+        TestKeys.make(keys.resolve(name), name);
+    }
+
+    private static SSLSocket connect(String serverName, String... protocols) throws Exception {
+        SSLContext trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, new TrustManager[] {new TrustingEverybody()}, null);
+        SSLSocket socket = (SSLSocket) trusting.getSocketFactory()
+                .createSocket(
+                        InetAddress.getLoopbackAddress(), gateway.process().dataPort());
+        socket.setSoTimeout(10_000);
+        SSLParameters parameters = socket.getSSLParameters();
+        if (!serverName.isEmpty()) {
+            parameters.setServerNames(List.of(new SNIHostName(serverName)));
+        }
+        if (protocols.length > 0) {
+            parameters.setProtocols(protocols);
+        }
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+
+    private static String subject(SSLSocket socket) throws IOException {
+        X509Certificate certificate = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+        return certificate.getSubjectX500Principal().getName();
+    }
+
+    /** @return the answer's first line */
+    private static String ask(Socket socket) throws IOException {
+        socket.getOutputStream()
+                .write("GET /a HTTP/1.1\r\nHost: first.example\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
+        InputStream in = socket.getInputStream();
+        StringBuilder answer = new StringBuilder();
+        while (answer.lastIndexOf("\r\n\r\nok") < 0) {
+            int next = in.read();
+            assertThat(next).as("after " + answer).isNotNegative();
+            answer.append((char) next);
+        }
+        return answer.substring(0, answer.indexOf("\r\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void speaksBothVersionsAndTellsNodes(String version) throws Exception {
+        try (SSLSocket socket = connect("", version)) {
+            assertThat(socket.getSession().getProtocol()).isEqualTo(version);
+            assertThat(ask(socket)).isEqualTo("HTTP/1.1 200 OK");
+        }
+        RawNode.Request request = node.requests().getFirst();
+        assertThat(request.header("X-Forwarded-Proto")).containsExactly("https");
+        assertThat(request.header("X-Forwarded-Port")).containsExactly("443");
+    }
+
+    @Test
+    void speaksHttp2WithClientsThatDo() throws Exception {
+        SSLContext trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, new TrustManager[] {new TrustingEverybody()}, null);
+        try (HttpClient client = HttpClient.newBuilder().sslContext(trusting).build()) {
+            URI url = URI.create("https://localhost:" + gateway.process().dataPort() + "/a");
+            HttpResponse<String> answer =
+                    client.send(HttpRequest.newBuilder(url).build(), HttpResponse.BodyHandlers.ofString());
+            assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(answer.body()).isEqualTo("ok");
+        }
+        assertThat(node.requests().getFirst().header("X-Forwarded-Proto")).containsExactly("https");
+    }
+
+    @Test
+    void choosesTheCertificateByTheNameThatIsAskedFor() throws Exception {
+        for (String name : List.of("", "first.example", "second.example")) {
+            try (SSLSocket socket = connect(name)) {
+                assertThat(subject(socket)).isEqualTo(name.startsWith("second") ? "CN=second" : "CN=first");
+            }
+        }
+    }
+
+    @Test
+    void takesARenewedCertificateAndKeepsTheConnectionsThereAre() throws Exception {
+        Path before = Files.copy(keys.resolve("first"), keys.resolve("before"));
+        makeKey("renewed");
+        try (SSLSocket old = connect("")) {
+            ask(old);
+            Files.move(keys.resolve("renewed"), keys.resolve("first"), StandardCopyOption.ATOMIC_MOVE);
+            awaitSubject("CN=renewed");
+            assertThat(ask(old)).isEqualTo("HTTP/1.1 200 OK");
+        } finally {
+            Files.move(before, keys.resolve("first"), StandardCopyOption.ATOMIC_MOVE);
+            awaitSubject("CN=first");
+        }
+    }
+
+    private static void awaitSubject(String expected) {
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            try (SSLSocket socket = connect("")) {
+                assertThat(subject(socket)).isEqualTo(expected);
+            }
+        });
+    }
+
+    @Test
+    void sendsPlainRequestsToTheSameUrlInHttps() {
+        int port = gateway.process().dataPlane().getBean(HttpsRedirect.class).port();
+        try (RawClient client = new RawClient(port, "127.0.0.1")) {
+            client.send("POST /a?b=c HTTP/1.1\r\nHost: shop.example:8080\r\nConnection: close\r\n\r\n");
+            assertThat(client.received())
+                    .startsWith("HTTP/1.1 308 ")
+                    .containsIgnoringCase("location: https://shop.example/a?b=c\r\n");
+        }
+        assertThat(node.requests()).isEmpty();
+    }
+}

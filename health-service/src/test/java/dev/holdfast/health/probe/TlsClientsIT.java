@@ -1,0 +1,146 @@
+package dev.holdfast.health.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.NodeTls;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import reactor.netty.Connection;
+import reactor.netty.resources.LoopResources;
+import reactor.netty.tcp.TcpClient;
+import reactor.netty.tcp.TcpSslContextSpec;
+
+/** A server whose certificate is trusted and is for shop.example.com alone, asked at its address. */
+class TlsClientsIT {
+
+    private static final LoopResources LOOPS = LoopResources.create("test-tls", 1, true);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** By which names the server was asked; none: by none. */
+    private final BlockingQueue<List<String>> asked = new LinkedBlockingQueue<>();
+
+    private SSLServerSocket server;
+    private TestKeys keys;
+    private TcpClient plain;
+    private TlsClients<TcpClient> clients;
+
+    @BeforeEach
+    void serve(@TempDir Path folder) throws Exception {
+        keys = TestKeys.of("shop.example.com", folder);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.keys().getKeyManagers(), null, null);
+        server = (SSLServerSocket)
+                context.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        Thread.ofVirtual().start(this::accept);
+        plain = TcpClient.newConnection().runOn(LOOPS).host("127.0.0.1").port(server.getLocalPort());
+        clients = new TlsClients<>(
+                plain::secure,
+                () -> TcpSslContextSpec.forClient().configure(tls -> tls.trustManager(keys.certificate())));
+    }
+
+    private void accept() {
+        while (!server.isClosed()) {
+            try (SSLSocket socket = (SSLSocket) server.accept()) {
+                socket.startHandshake();
+                asked.add(((ExtendedSSLSession) socket.getSession())
+                        .getRequestedServerNames().stream()
+                                .map(name -> ((SNIHostName) name).getAsciiName())
+                                .toList());
+                socket.getInputStream().read();
+            } catch (IOException _) {
+                // The client didn't take the certificate, or the test is over.
+            }
+        }
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        server.close();
+    }
+
+    @AfterAll
+    static void disposeLoops() {
+        LOOPS.dispose();
+    }
+
+    @Test
+    void aNodeIsAskedByTheDeclaredNameAndHasToBeTheOne() throws Exception {
+        assertThat(accepts("'serverName': 'shop.example.com'")).isTrue();
+        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).containsExactly("shop.example.com");
+        assertThat(accepts("'serverName': 'other.example.com'")).isFalse();
+        assertThat(accepts("'timeout': '1s'")).as("by its address").isFalse();
+    }
+
+    @Test
+    void theNameIsToldAlsoWhereAnyCertificateWillDo() throws Exception {
+        assertThat(accepts("'tlsVerify': false, 'serverName': 'other.example.com'"))
+                .isTrue();
+        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).containsExactly("other.example.com");
+        assertThat(accepts("'tlsVerify': false")).isTrue();
+        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEmpty();
+    }
+
+    @Test
+    void whatACheckDoesNotSayIsAsGatewaysAskTheNode() throws Exception {
+        clients = new TlsClients<>(plain::secure, TcpSslContextSpec::forClient);
+        String encoded =
+                Base64.getMimeEncoder().encodeToString(keys.certificate().getEncoded());
+        Optional<String> ca = Optional.of("-----BEGIN CERTIFICATE-----\n" + encoded + "\n-----END CERTIFICATE-----\n");
+        Optional<String> name = Optional.of("shop.example.com");
+
+        assertThat(accepts("'timeout': '1s'", new NodeTls(name, true, ca))).isTrue();
+        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).containsExactly("shop.example.com");
+        assertThat(accepts("'serverName': 'shop.example.com'", new NodeTls(Optional.empty(), true, ca)))
+                .isTrue();
+        assertThat(accepts("'serverName': 'other.example.com'", new NodeTls(name, true, ca)))
+                .isFalse();
+        assertThat(accepts("'timeout': '1s'", new NodeTls(Optional.empty(), true, ca)))
+                .as("by its address")
+                .isFalse();
+        assertThat(accepts("'timeout': '1s'", new NodeTls(name, true, Optional.empty())))
+                .as("trusted by nobody")
+                .isFalse();
+    }
+
+    private boolean accepts(String members) {
+        return accepts(members, NodeTls.DEFAULT);
+    }
+
+    private boolean accepts(String members, NodeTls tls) {
+        HealthCheck check = HoldfastJson.jsonMapper()
+                .readValue(("{'type': 'TLS', " + members + "}").replace('\'', '"'), HealthCheck.class);
+        Endpoint address = new Endpoint("127.0.0.1", server.getLocalPort());
+        return clients.of(new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), address, check, tls))
+                .connect()
+                .doOnNext(Connection::dispose)
+                .map(connection -> true)
+                .onErrorReturn(SSLException.class, false)
+                .blockOptional(PATIENCE)
+                .orElseThrow();
+    }
+}
