@@ -52,14 +52,25 @@ public final class RunningQuickstart implements AutoCloseable {
         this.output = output;
     }
 
-    /** @param more arguments of the script */
+    /**
+     * Starts a topology with one process per service: {@code --regions 1}, unless {@code more} has that option.
+     *
+     * @param more arguments of the script
+     */
     public static RunningQuickstart start(Path dataDirectory, Ports ports, String... more)
+            throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(more));
+        if (!arguments.contains("--regions")) {
+            arguments.addAll(List.of("--regions", "1"));
+        }
+        return startDefault(dataDirectory, ports, arguments.toArray(String[]::new));
+    }
+
+    /** Starts the script with its own defaults, apart from the arguments in {@code more}. */
+    static RunningQuickstart startDefault(Path dataDirectory, Ports ports, String... more)
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(
                 List.of("--no-build", "--data-dir", dataDirectory.toString(), "--port-offset", "" + ports.offset()));
-        if (!List.of(more).contains("--regions")) {
-            arguments.addAll(List.of("--regions", "1"));
-        }
         arguments.addAll(List.of(more));
         Process launcher = command(arguments.toArray(String[]::new))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
