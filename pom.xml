@@ -336,6 +336,7 @@
       </activation>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
+        <spring-boot.aot.jvmArguments>-XX:TieredStopAtLevel=1</spring-boot.aot.jvmArguments>
       </properties>
       <build>
         <pluginManagement>
@@ -347,10 +348,76 @@
                 <compilerArgs combine.self="override"/>
                 <annotationProcessorPaths combine.self="override"/>
                 <proc>none</proc>
+                <!-- The compiler plugin creates these directories, which activates the after-quick profile. -->
+                <generatedSourcesDirectory>${project.build.directory}/quick-build/main</generatedSourcesDirectory>
+                <generatedTestSourcesDirectory>${project.build.directory}/quick-build/test</generatedTestSourcesDirectory>
               </configuration>
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <!-- Deletes the classes of a quick build. They look up to date, so they would escape static analysis. -->
+    <profile>
+      <id>after-quick</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/quick-build</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>discard-quick-build</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Skipped goals still resolve test dependencies, including the test jar of shared-model, which is not built. -->
+    <profile>
+      <id>no-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- -Dit.test=NAME runs only the named integration or system tests. -->
