@@ -11,8 +11,8 @@ launch() {
   else
     "$home/mvnw" -f "$home/pom.xml" -B -ntp -q -DskipTests -Dspotless.check.skip=true package >&2
   fi
-  # The users are this process: what it compiles and collects must not hold up what it measures.
-  exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmn1g -XX:ThreadPriorityPolicy=1 -XX:CompilerThreadPriority=10 \
+  # This process generates the load: a large young generation keeps collections out of the measurements.
+  exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmn1g \
     "-Dholdfast.home=$home" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     -cp "$home/benchmarks/target/benchmarks.jar" "dev.holdfast.benchmarks.$main_class" "$@"
 }

@@ -23,6 +23,12 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- For CombinedServices, which runs on the class path of the services. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Its PostgreSQL, and what it unpacks archives with; the launcher runs the server itself. -->
     <dependency>
       <groupId>io.zonky.test</groupId>

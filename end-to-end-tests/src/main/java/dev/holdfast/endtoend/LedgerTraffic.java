@@ -114,6 +114,11 @@ public final class LedgerTraffic implements AutoCloseable {
         }
     }
 
+    /** Returns the number of rows acknowledged so far. */
+    int acknowledgedRows() {
+        return acknowledged.size();
+    }
+
     public void start() throws SQLException, IOException, InterruptedException {
         try (Connection connection = connect(target.gateway(), "holdfast");
                 Statement statement = connection.createStatement()) {

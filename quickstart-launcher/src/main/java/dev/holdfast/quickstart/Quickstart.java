@@ -54,7 +54,7 @@ public final class Quickstart {
     private boolean noCaches;
 
     @Option(names = "--regions", paramLabel = "N")
-    private int regions = Layout.MOST_REGIONS;
+    private @Nullable Integer regions;
 
     @Option(
             names = {"-h", "--help"},
@@ -87,7 +87,7 @@ public final class Quickstart {
         try {
             new CommandLine(this).parseArgs(arguments);
             ports = new Ports(portOffset);
-            layout = new Layout(regions, !noDatabase);
+            layout = new Layout(regions == null ? 1 : regions, !noDatabase, regions == null);
         } catch (ParameterException | IllegalArgumentException e) {
             System.err.println("quickstart: " + e.getMessage() + " (see ./quickstart --help)");
             return WRONG_ARGUMENTS;
@@ -113,8 +113,9 @@ public final class Quickstart {
         Path home = Path.of(Objects.requireNonNull(
                 System.getProperty(HOME_PROPERTY), "start the quickstart by the script ./quickstart"));
         Progress progress = new Progress(System.err, System::nanoTime);
+        String defaultDirectory = layout.compact() ? ".holdfast" : ".holdfast-regions-" + layout.regions();
         DataDirectory data =
-                DataDirectory.open(Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(".holdfast")));
+                DataDirectory.open(Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(defaultDirectory)));
         Leftovers.stop(data, progress::say);
         Optional<String> busy = PortCheck.findBusy(ports);
         if (busy.isPresent()) {
@@ -122,6 +123,7 @@ public final class Quickstart {
             return FAILED;
         }
         requireBuilt(home);
+        data.requireTopology(layout.command());
         Suite suite = new Suite(
                 home,
                 data,
@@ -135,6 +137,7 @@ public final class Quickstart {
         suite.start(!noCaches);
         System.out.println(suite.readyLine());
         System.out.println(suite.thingsToTry());
+        suite.prepareNextStart();
         return -1;
     }
 

@@ -18,6 +18,7 @@ import dev.holdfast.quickstart.region.SampleRegions;
 import dev.holdfast.quickstart.sample.RestartHook;
 import dev.holdfast.quickstart.sample.SampleCluster;
 import dev.holdfast.quickstart.service.AotCaches;
+import dev.holdfast.quickstart.service.CompactRuntime;
 import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
 import java.net.URI;
@@ -42,8 +43,6 @@ final class Suite {
 
     private static final Duration TRAFFIC_LIMIT = Duration.ofMinutes(2);
 
-    private static final String LAUNCHER = "quickstart-launcher";
-
     private final Path home;
     private final DataDirectory data;
     private final Ports ports;
@@ -58,6 +57,8 @@ final class Suite {
             .build();
     private final Supervisor supervisor;
     private volatile @Nullable RestartHook restartHook;
+    private @Nullable CompactRuntime compactRuntime;
+    private volatile boolean stopping;
 
     /**
      * @param newSecret makes up tokens and passwords
@@ -87,7 +88,7 @@ final class Suite {
     /** The jars that the build makes and the quickstart runs. */
     static List<Path> jars(Path home) {
         return Stream.of(
-                        Services.REGION, Services.HEALTH, Services.FAILOVER, Services.GATEWAY, Services.AGENT, LAUNCHER)
+                        Services.REGION, Services.HEALTH, Services.FAILOVER, Services.GATEWAY, Services.AGENT, Services.LAUNCHER)
                 .map(module -> Services.jar(home, module))
                 .toList();
     }
@@ -95,7 +96,7 @@ final class Suite {
     /**
      * Returns when every sample node answers through the gateway.
      *
-     * @param prepares whether services are prepared to start faster, which takes longer than it saves at the first start
+     * @param prepares whether startup caches are used and created
      */
     void start(boolean prepares) throws IOException, InterruptedException, SQLException, ProcessFailedException {
         progress.say("preparing PostgreSQL in " + data.root());
@@ -104,17 +105,23 @@ final class Suite {
         awaitReady(List.of(EmbeddedStore.PROCESS));
         store.createDatabase();
 
-        Path jar = Services.jar(home, LAUNCHER);
+        Path jar = Services.jar(home, Services.LAUNCHER);
         AotCaches caches = new AotCaches(home, data, supervisor, progress::say);
         Services definitions =
                 new Services(data, secrets, ports, layout, store.environment(), client, caches, store.programs());
-        if (prepares) {
-            caches.prepare(definitions.trials());
+        List<ProcessDefinition> services;
+        if (layout.compact()) {
+            compactRuntime = CompactRuntime.prepare(home, data, prepares);
+            services = definitions.compactProcesses(compactRuntime);
+        } else {
+            if (prepares) {
+                caches.prepare(definitions.trials());
+            }
+            services = definitions.processes();
         }
-        List<ProcessDefinition> services = definitions.processes();
-        List<ProcessDefinition> nodes = layout.isSpread() ? List.of() : SampleNodes.processes(jar, data, ports, client);
-        progress.say("starting " + services.size() + " services"
-                + (nodes.isEmpty() ? "" : " and " + nodes.size() + " sample nodes"));
+        List<ProcessDefinition> nodes =
+                layout.isSpread() ? List.of() : SampleNodes.processes(layout.sampleNodes(), jar, data, ports, client);
+        progress.say("starting " + (services.size() + nodes.size()) + " processes");
         start(services);
         start(nodes);
         awaitReady(services.stream().map(ProcessDefinition::name).toList());
@@ -132,9 +139,24 @@ final class Suite {
         if (layout.database()) {
             progress.say("waiting for the database to have a primary with standbys");
             database.awaitPrimary(TRAFFIC_LIMIT);
+            database.awaitConnection(secrets.get(Secrets.DATABASE), TRAFFIC_LIMIT);
             start(List.of(LedgerProcess.definition(jar, data, secrets, ports)));
         }
         progress.say("ready");
+    }
+
+    /** Creates the startup caches of the default topology. A failure only makes the next start slower. */
+    void prepareNextStart() throws InterruptedException {
+        if (compactRuntime == null) {
+            return;
+        }
+        try {
+            compactRuntime.dumpArchives(supervisor);
+        } catch (IOException | ProcessFailedException e) {
+            if (!stopping) {
+                progress.say("could not create the startup caches: " + e.getMessage());
+            }
+        }
     }
 
     private void startRegions(ControlApi api, DatabaseCluster database, Path jar)
@@ -166,7 +188,7 @@ final class Suite {
                 ports,
                 new SampleCluster.Hook(RestartHook.url(ports.restartHook()), RestartHook.authorization(hookToken)),
                 nanoClock);
-        sample.declare();
+        sample.declare(layout.sampleNodes());
         if (layout.database()) {
             database.declare();
         }
@@ -177,6 +199,7 @@ final class Suite {
 
     /** Stops the gateway first, which lets its requests end, and the store last. Safe at any moment of the start. */
     void stop() throws IOException, InterruptedException {
+        stopping = true;
         progress.say("stopping");
         Optional.ofNullable(restartHook).ifPresent(RestartHook::close);
         List<String> services = new ArrayList<>(List.of(Services.FAILOVER, Services.REGION));
@@ -185,7 +208,7 @@ final class Suite {
         }
         supervisor.stopAll(List.of(
                 List.of(LedgerProcess.NAME),
-                List.of(Services.GATEWAY),
+                List.of(Services.GATEWAY, Services.COMBINED),
                 layout.names().stream().map(Layout::gateway).toList(),
                 services,
                 layout.names().stream().map(Layout::host).toList(),
@@ -224,7 +247,7 @@ final class Suite {
                  curl -s -X POST '%5$s'
                  curl -s -X POST '%6$s'
             %9$s
-            Status page: %2$s/ (its token is the one in the line "ready")
+            %10$s
             API:         %2$s/swagger-ui.html
             Logs:        %7$s
             Ctrl-C stops everything; the data stays in %8$s.
@@ -237,7 +260,18 @@ final class Suite {
                 RestartHook.region(ports.restartHook(), region, "start", hook),
                 data.file("logs"),
                 data.root(),
-                layout.database() ? databaseToTry(authorized()) : "").stripTrailing();
+                layout.database() ? databaseToTry(authorized()) : "",
+                connectionHints()).stripTrailing();
+    }
+
+    /** The token is in the URL fragment, which browsers do not send to the server. */
+    private String connectionHints() throws IOException {
+        String console = "Console:     " + control() + "/#token=" + secrets.get(Secrets.ADMIN);
+        if (!layout.database()) {
+            return console;
+        }
+        return console + "\nDatabase:    PGPASSWORD=" + secrets.get(Secrets.DATABASE) + " psql -h 127.0.0.1 -p "
+                + ports.databaseReadWrite() + " -U " + DatabaseNodes.USER + " -d postgres";
     }
 
     private String authorized() throws IOException {
@@ -259,11 +293,11 @@ final class Suite {
                  kill -9 %4$s
                  %3$s%2$s/api/v1/nodes/%5$s/health
                  curl -s -X POST '%6$s'
-            3. Restart all four nodes, one after the other, and follow it:
+            3. Restart all nodes, one after the other, and follow it:
                  %3$s-X POST %2$s/api/v1/clusters/sample/rolling-restart
                  %3$s%2$s/api/v1/operations
             %9$s
-            Status page: %2$s/ (its token is the one in the line "ready")
+            %10$s
             API:         %2$s/swagger-ui.html
             Logs:        %7$s
             Ctrl-C stops everything; the data stays in %8$s.
@@ -276,7 +310,8 @@ final class Suite {
                 restart,
                 data.file("logs"),
                 data.root(),
-                layout.database() ? databaseToTry(authorized) : "").stripTrailing();
+                layout.database() ? databaseToTry(authorized) : "",
+                connectionHints()).stripTrailing();
     }
 
     private String databaseToTry(String authorized) throws IOException {

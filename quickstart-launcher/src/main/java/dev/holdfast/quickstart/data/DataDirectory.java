@@ -54,6 +54,27 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /**
+     * Records the topology on first use and rejects any other later, because the stored nodes would not match.
+     *
+     * @param command the command that starts the topology
+     * @throws IOException if the directory belongs to another topology
+     */
+    public void requireTopology(String command) throws IOException {
+        Path file = file("topology");
+        if (!Files.exists(file) && !Files.exists(file("secrets.json"))) {
+            OwnerOnlyFile.write(file, command);
+        }
+        // Directories from before the default topology existed have no record.
+        String existing = Files.exists(file)
+                ? Files.readString(file)
+                : "./quickstart --regions " + (Files.exists(file("host-east")) ? 2 : 1);
+        if (!existing.equals(command)) {
+            throw new IOException(root + " holds the data of \"" + existing + "\", not of \"" + command
+                    + "\"; delete it or choose another --data-dir");
+        }
+    }
+
     public Path root() {
         return root;
     }

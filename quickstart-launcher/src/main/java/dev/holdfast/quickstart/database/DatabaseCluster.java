@@ -5,6 +5,9 @@ import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.postgresql.ds.PGSimpleDataSource;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -72,6 +75,29 @@ public final class DatabaseCluster {
             if (nanoClock.getAsLong() - deadline > 0) {
                 throw new IOException("the cluster \"" + ID + "\" has no primary that is followed: "
                         + api.get(PATH + "/explain").map(JsonNode::toString).orElse("it is gone"));
+            }
+            new CountDownLatch(1).await(POLL.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /**
+     * Waits until the primary accepts a connection through the gateway. After a restart, the API names a primary before
+     * its server is running.
+     *
+     * @throws IOException on timeout, with the last connection error
+     */
+    public void awaitConnection(String password, Duration timeout) throws IOException, InterruptedException {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl("jdbc:postgresql://127.0.0.1:" + ports.databaseReadWrite()
+                + "/postgres?targetServerType=primary&hostRecheckSeconds=0&loginTimeout=5&socketTimeout=5");
+        long deadline = nanoClock.getAsLong() + timeout.toNanos();
+        while (true) {
+            try (Connection _ = source.getConnection(DatabaseNodes.USER, password)) {
+                return;
+            } catch (SQLException e) {
+                if (nanoClock.getAsLong() - deadline > 0) {
+                    throw new IOException("cannot connect to the cluster \"" + ID + "\": " + e.getMessage(), e);
+                }
             }
             new CountDownLatch(1).await(POLL.toMillis(), TimeUnit.MILLISECONDS);
         }

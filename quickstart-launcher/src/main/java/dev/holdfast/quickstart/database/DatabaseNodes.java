@@ -14,7 +14,7 @@ import java.util.Map;
 public final class DatabaseNodes {
 
     /** The superuser of the agents. */
-    static final String USER = "holdfast";
+    public static final String USER = "holdfast";
 
     private DatabaseNodes() {}
 

@@ -24,7 +24,7 @@ public final class LedgerProcess {
             throws IOException {
         List<String> command = new ArrayList<>(List.of(Jvm.program()));
         command.addAll(Jvm.COMMON_OPTIONS);
-        command.addAll(List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("-Xmx64m", "-Xmn4m", "-XX:TieredStopAtLevel=1"));
         command.addAll(
                 List.of("-cp", jar.toString(), Ledger.class.getName(), Integer.toString(ports.databaseReadWrite())));
         return new ProcessDefinition(

@@ -38,20 +38,31 @@ public final class SampleNode {
 
     /** Binds the port; 0 takes a free one. */
     public SampleNode(String name, String zone, int port) throws IOException {
+        this(name, zone, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    private SampleNode(String name, String zone, InetSocketAddress address) throws IOException {
         this.name = name;
         this.zone = zone;
-        this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1024);
+        this.server = HttpServer.create(address, 1024);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", this::answer);
     }
 
-    /** Arguments: name, zone, port. With a status in the variable {@code FAULT} it answers so from the beginning. */
+    /**
+     * Runs a node. The arguments are name, zone and port. The environment variable {@code BIND_ADDRESS} sets the listen
+     * address (default: loopback), and {@code FAULT} an error status to respond with from the start.
+     */
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 3) {
             System.err.println("usage: SampleNode NAME ZONE PORT");
             System.exit(2);
         }
-        SampleNode node = new SampleNode(arguments[0], arguments[1], Integer.parseInt(arguments[2]));
+        String host = System.getenv().getOrDefault("BIND_ADDRESS", "");
+        int port = Integer.parseInt(arguments[2]);
+        SampleNode node = host.isEmpty()
+                ? new SampleNode(arguments[0], arguments[1], port)
+                : new SampleNode(arguments[0], arguments[1], new InetSocketAddress(host, port));
         node.fault = Optional.ofNullable(System.getenv("FAULT"))
                 .filter(SampleNode::isStatusOrNone)
                 .flatMap(SampleNode::statusOrNone);

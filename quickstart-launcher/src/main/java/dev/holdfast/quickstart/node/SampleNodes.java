@@ -44,7 +44,7 @@ public final class SampleNodes {
     public static List<String> command(String jar, String name, String zone, String port) {
         List<String> command = new ArrayList<>(List.of(Jvm.program()));
         command.addAll(Jvm.COMMON_OPTIONS);
-        command.addAll(List.of("-Xmx32m", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("-Xmx32m", "-Xmn4m", "-XX:TieredStopAtLevel=1"));
         // Small answers go out at once, and connections that a gateway keeps are not closed under it.
         command.add("-Dsun.net.httpserver.nodelay=true");
         command.add("-Dsun.net.httpserver.idleInterval=600");
@@ -54,13 +54,13 @@ public final class SampleNodes {
     }
 
     /**
-     * All of them.
+     * Defines the first {@code count} nodes.
      *
      * @param jar the quickstart's own, in which {@link SampleNode} is
      */
-    public static List<ProcessDefinition> processes(Path jar, DataDirectory data, Ports ports, HttpClient client) {
+    public static List<ProcessDefinition> processes(int count, Path jar, DataDirectory data, Ports ports, HttpClient client) {
         List<ProcessDefinition> processes = new ArrayList<>();
-        for (int number = 1; number <= Ports.SAMPLE_NODES; number++) {
+        for (int number = 1; number <= count; number++) {
             String name = name(number);
             int port = ports.node(number);
             processes.add(new ProcessDefinition(

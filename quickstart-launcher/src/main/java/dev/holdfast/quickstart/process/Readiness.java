@@ -6,6 +6,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 
 /** Tells whether a process that was started has begun its work. */
 @FunctionalInterface
@@ -16,6 +17,18 @@ public interface Readiness {
 
     /** Asked again and again; answers false, and doesn't throw, while the process isn't there yet. */
     boolean isReady() throws InterruptedException;
+
+    /** Ready when every check passes. */
+    static Readiness all(List<Readiness> checks) {
+        return () -> {
+            for (Readiness check : checks) {
+                if (!check.isReady()) {
+                    return false;
+                }
+            }
+            return true;
+        };
+    }
 
     /** Ready when a GET of the address is answered with 200. */
     static Readiness answers(HttpClient client, URI address) {

@@ -11,8 +11,9 @@ import java.util.List;
  *
  * @param regions 1, or 2: then each has a gateway and a host of its own, and a global gateway stands before both
  * @param database whether the PostgreSQL cluster is among it
+ * @param compact whether this is the default topology: all services in one JVM, one observer and two sample nodes
  */
-public record Layout(int regions, boolean database) {
+public record Layout(int regions, boolean database, boolean compact) {
 
     public static final int MOST_REGIONS = 2;
 
@@ -20,6 +21,20 @@ public record Layout(int regions, boolean database) {
         if (regions < 1 || regions > MOST_REGIONS) {
             throw new IllegalArgumentException("a quickstart has 1 or 2 regions, not " + regions);
         }
+    }
+
+    public int observers() {
+        return compact ? 1 : Ports.OBSERVERS;
+    }
+
+    /** The number of sample nodes, if there is one region. */
+    public int sampleNodes() {
+        return compact ? 2 : Ports.SAMPLE_NODES;
+    }
+
+    /** The command that starts this topology. */
+    public String command() {
+        return compact ? "./quickstart" : "./quickstart --regions " + regions;
     }
 
     public boolean isSpread() {
@@ -62,7 +77,7 @@ public record Layout(int regions, boolean database) {
                 processes.add(DatabaseNodes.name(number));
             }
         }
-        for (int number = 1; number <= Ports.OBSERVERS; number++) {
+        for (int number = 1; number <= observers(); number++) {
             if (locationOfObserver(number).equals(region)) {
                 processes.add(Services.healthProcess(number));
             }

@@ -64,13 +64,13 @@ public final class SampleCluster {
     }
 
     /** Declares what is missing and corrects addresses; otherwise changes nothing. */
-    public void declare() throws IOException, InterruptedException {
+    public void declare(int nodeCount) throws IOException, InterruptedException {
         if (api.get(REGION_PATH).isEmpty()) {
             api.put(REGION_PATH, region(), Optional.empty());
         }
         Optional<JsonNode> existing = api.get(CLUSTER_PATH);
         if (existing.isEmpty()) {
-            api.put(CLUSTER_PATH, cluster(), Optional.empty());
+            api.put(CLUSTER_PATH, cluster(nodeCount), Optional.empty());
             return;
         }
         ObjectNode declaration = (ObjectNode) existing.get().path("declaration").deepCopy();
@@ -144,7 +144,7 @@ public final class SampleCluster {
         return JSON.valueToTree(Map.of("displayName", "This machine", "zones", SampleNodes.ZONES));
     }
 
-    private JsonNode cluster() {
+    private JsonNode cluster(int nodeCount) {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putArray("routes").addObject().put("host", "*").put("pathPrefix", "/");
         // A frozen node is known within 3 × interval + timeout = 1.8 s.
@@ -155,7 +155,7 @@ public final class SampleCluster {
                 .put("timeout", "300ms");
         declareHook(cluster.putObject("restart"));
         ArrayNode nodes = cluster.putArray("nodes");
-        for (int number = 1; number <= Ports.SAMPLE_NODES; number++) {
+        for (int number = 1; number <= nodeCount; number++) {
             nodes.addObject()
                     .put("id", SampleNodes.name(number))
                     .put("region", "local")

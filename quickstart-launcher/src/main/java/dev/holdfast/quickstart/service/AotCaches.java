@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.FileTree;
+import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.Supervisor;
@@ -165,14 +166,8 @@ public final class AotCaches {
 
     /** What the cache was made of: another Java, other options or other classes make another text. */
     private String build(String service, List<String> options) throws IOException {
-        CRC32 contents = new CRC32();
-        try (ZipFile jar = new ZipFile(Services.jar(home, service).toFile());
-                Stream<? extends ZipEntry> entries = jar.stream()) {
-            entries.forEach(
-                    entry -> contents.update((entry.getName() + entry.getCrc() + entry.getSize()).getBytes(UTF_8)));
-        }
         return System.getProperty("java.vm.version") + " " + Jvm.program() + " " + options + " "
-                + Long.toHexString(contents.getValue());
+                + Digest.ofEntries(Services.jar(home, service));
     }
 
     private Path folder(String service) {

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The services as processes of their own, each from the jar that the build made. They get their settings through the
- * environment, which unlike a command line other users can't read.
+ * Defines the processes of the services and agents. Settings are passed in the environment, which, unlike a command
+ * line, other users cannot read.
  */
 public final class Services {
 
@@ -33,6 +33,11 @@ public final class Services {
     public static final String FAILOVER = "failover-service";
 
     public static final String GATEWAY = "gateway-service";
+
+    /** The process that runs all four services in the default topology. */
+    public static final String COMBINED = "services";
+
+    public static final String LAUNCHER = "quickstart-launcher";
 
     /** Of a database node. */
     public static final String AGENT = "node-agent";
@@ -95,8 +100,7 @@ public final class Services {
     /** The options that a service's JVM is run with. */
     public static List<String> jvmOptions(String service) {
         List<String> own = switch (service) {
-            // Requests come before compiling: a compiler at their priority holds them up for tens of milliseconds.
-            case GATEWAY -> List.of("-Xmx384m", "-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=10");
+            case GATEWAY -> List.of("-Xmx384m");
             // Start-up and little load: the quick compiler alone starts faster and takes less memory.
             case AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1", "-Dspring.aot.enabled=true");
             case HOST_AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1");
@@ -130,15 +134,56 @@ public final class Services {
     public List<ProcessDefinition> processes() throws IOException {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (Launch launch : launches()) {
-            processes.add(definition(launch));
+            List<String> command = new ArrayList<>(launch.runner());
+            command.add(Jvm.program());
+            command.addAll(jvmOptions(launch.service()));
+            command.addAll(caches.launch(launch.service()));
+            processes.add(definition(launch, command));
         }
         return List.copyOf(processes);
+    }
+
+    /** Defines the processes of the default topology: one for all services, and one for each database node. */
+    public List<ProcessDefinition> compactProcesses(CompactRuntime runtime) throws IOException {
+        List<Launch> launches = launches();
+        List<ProcessDefinition> processes = new ArrayList<>();
+        processes.add(combined(launches.stream().filter(launch -> !launch.service().equals(AGENT)).toList(), runtime));
+        for (Launch launch : launches) {
+            if (launch.service().equals(AGENT)) {
+                processes.add(definition(launch, runtime.agentCommand()));
+            }
+        }
+        return List.copyOf(processes);
+    }
+
+    private ProcessDefinition combined(List<Launch> launches, CompactRuntime runtime) throws IOException {
+        List<CombinedServices.Service> services = new ArrayList<>();
+        // The gateway is listed last but takes longest, because it starts three contexts in sequence.
+        for (Launch launch : launches.reversed()) {
+            Map<String, Object> settings = settings(launch);
+            if (launch.service().equals(GATEWAY)) {
+                settings.put("holdfast.gateway.rehearsal", "0s");
+            }
+            services.add(runtime.isolate(launch.service(), settings));
+        }
+        Map<String, String> environment = new HashMap<>(storeEnvironment);
+        environment.put(CombinedServices.VARIABLE, JSON.writeValueAsString(services));
+        return new ProcessDefinition(
+                COMBINED,
+                ports.gateway(),
+                runtime.combinedCommand(),
+                environment,
+                data.log(COMBINED),
+                Readiness.all(launches.stream().map(this::readiness).toList()),
+                true,
+                "TERM",
+                STOP_GRACE.multipliedBy(2));
     }
 
     private List<Launch> launches() throws IOException {
         List<Launch> launches = new ArrayList<>();
         launches.add(control(REGION, REGION, ports.region(), Map.of()));
-        for (int observer = 1; observer <= Ports.OBSERVERS; observer++) {
+        for (int observer = 1; observer <= layout.observers(); observer++) {
             launches.add(control(healthProcess(observer), HEALTH, ports.health(observer), observer(observer)));
         }
         launches.add(control(FAILOVER, FAILOVER, ports.failover(), Map.of()));
@@ -162,7 +207,7 @@ public final class Services {
                 "holdfast.health.observer.location",
                 layout.locationOfObserver(number),
                 "holdfast.health.observer.declared",
-                Ports.OBSERVERS);
+                layout.observers());
     }
 
     private static Launch control(String process, String service, int port, Map<String, Object> more) {
@@ -228,39 +273,41 @@ public final class Services {
         return new Launch(host, HOST_AGENT, port, port, List.of(), settings);
     }
 
-    private ProcessDefinition definition(Launch launch) throws IOException {
-        List<String> command = new ArrayList<>(launch.runner());
-        command.add(Jvm.program());
-        command.addAll(jvmOptions(launch.service()));
-        command.addAll(caches.launch(launch.service()));
-        Readiness readiness =
-                Readiness.answers(client, URI.create(HOST + launch.actuatorPort() + "/actuator/health/readiness"));
+    private Readiness readiness(Launch launch) {
+        return Readiness.answers(client, URI.create(HOST + launch.actuatorPort() + "/actuator/health/readiness"));
+    }
+
+    private ProcessDefinition definition(Launch launch, List<String> command) throws IOException {
         return new ProcessDefinition(
                 launch.process(),
                 launch.port(),
                 command,
                 environment(launch),
                 data.log(launch.process()),
-                readiness,
+                readiness(launch),
                 true,
                 "TERM",
                 STOP_GRACE);
     }
 
-    private Map<String, String> environment(Launch launch) throws IOException {
+    private Map<String, Object> settings(Launch launch) throws IOException {
         Map<String, Object> settings = new HashMap<>(launch.settings());
         settings.put("server.address", "127.0.0.1");
         settings.putAll(addresses());
         settings.putAll(access(launch.service()));
+        return settings;
+    }
+
+    private Map<String, String> environment(Launch launch) throws IOException {
         boolean isAgent = launch.service().equals(AGENT) || launch.service().equals(HOST_AGENT);
         Map<String, String> environment = new HashMap<>(isAgent ? Map.of() : storeEnvironment);
-        environment.put("SPRING_APPLICATION_JSON", JSON.writeValueAsString(settings));
+        environment.put("SPRING_APPLICATION_JSON", JSON.writeValueAsString(settings(launch)));
         return environment;
     }
 
     private Map<String, Object> addresses() {
         List<String> health = new ArrayList<>();
-        for (int observer = 1; observer <= Ports.OBSERVERS; observer++) {
+        for (int observer = 1; observer <= layout.observers(); observer++) {
             health.add(HOST + ports.health(observer));
         }
         return Map.of(

@@ -1,0 +1,98 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+
+/** The two failures that the default quickstart demonstrates, with real processes under load. */
+@ExtendWith(DefaultQuickstart.class)
+class QuickstartFailoverIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** The default topology skips the gateway's warm-up, and an open-loop load does not wait for the JIT compiler. */
+    private static final int WARM_UP_REQUESTS = 500;
+
+    private final RunningQuickstart quickstart;
+
+    QuickstartFailoverIT(RunningQuickstart quickstart) {
+        this.quickstart = quickstart;
+    }
+
+    @Test
+    void runsAllServicesInOneProcessAndEachNodeInItsOwn() {
+        assertThat(quickstart.processes())
+                .containsOnlyKeys("postgres", "services", "node-1", "node-2", "db-1", "db-2", "db-3", "ledger");
+    }
+
+    @Test
+    void killingAnHttpNodeFailsNoRequest() throws Exception {
+        ControlApi control = quickstart.control();
+        awaitBothNodesInRotation();
+        for (int request = 0; request < WARM_UP_REQUESTS; request++) {
+            Http.get(quickstart.gateway());
+        }
+        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
+            awaitResponses(load, "node-1");
+
+            quickstart.kill("node-1");
+
+            await("node-1 is unhealthy")
+                    .atMost(TIMEOUT)
+                    .until(() -> control.get("/api/v1/nodes/node-1").path("health").asString().equals("UNHEALTHY"));
+            awaitResponses(load, "node-2");
+            assertThat(load.stop().errors()).isEmpty();
+        } finally {
+            quickstart.bringBack("node-1");
+        }
+        awaitBothNodesInRotation();
+    }
+
+    @Test
+    void killingThePrimaryLosesNoAcknowledgedRow() throws Exception {
+        DatabaseControl database = quickstart.databaseControl();
+        database.awaitWhole(TIMEOUT);
+        String former = database.primaryNode();
+        LedgerTraffic.Result result;
+        try (LedgerTraffic traffic = new LedgerTraffic(quickstart.database())) {
+            traffic.start();
+            awaitWrites(traffic);
+
+            quickstart.databaseNode(former).killPostmaster();
+
+            database.awaitReplaced(former, TIMEOUT);
+            awaitWrites(traffic);
+            database.awaitWhole(TIMEOUT);
+            result = traffic.finish();
+        }
+        assertThat(result.lost()).isEmpty();
+        assertThat(result.splitBrain()).isEmpty();
+        JsonNode report = database.newestReport();
+        assertThat(report.path("kind").asString()).isEqualTo("AUTOMATIC_FAILOVER");
+        assertThat(report.path("state").asString()).isEqualTo("COMPLETED");
+        assertThat(report.path("former").asString()).isEqualTo(former);
+    }
+
+    private void awaitBothNodesInRotation() {
+        ControlApi control = quickstart.control();
+        await("both nodes are in rotation")
+                .atMost(TIMEOUT)
+                .until(() -> control.inRotation("node-1") && control.inRotation("node-2"));
+    }
+
+    private static void awaitResponses(OpenLoopLoad load, String node) {
+        Instant from = Instant.now();
+        await(node + " serves requests").atMost(TIMEOUT).until(() -> load.soFar().servedBy(node, from, Instant.MAX) >= 200);
+    }
+
+    private static void awaitWrites(LedgerTraffic traffic) {
+        int before = traffic.acknowledgedRows();
+        await("writes are acknowledged").atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() >= before + 200);
+    }
+}
