@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Parameters of a server that doesn't run, and whose program is a script. */
-class ConfiguringTest {
+class ConfiguringIT {
 
     private static final Map<String, String> GOOD = Map.of("work_mem", "8MB");
     private static final Duration LIMIT = Duration.ofSeconds(10);
