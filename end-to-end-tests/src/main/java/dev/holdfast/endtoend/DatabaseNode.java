@@ -56,7 +56,7 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
         postmaster().stream()
                 .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
                 .forEach(process -> pids.add(process.pid()));
-        List<String> command = new ArrayList<>(List.of("kill", "-s", signal));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", signal));
         pids.stream().distinct().map(String::valueOf).forEach(command::add);
         // One call for all. Some may end meanwhile, which kill reports and nobody minds.
         new ProcessBuilder(command)

@@ -279,7 +279,7 @@ public final class RunningQuickstart implements AutoCloseable {
     }
 
     static void signal(String signal, long pid) throws IOException, InterruptedException {
-        int result = new ProcessBuilder("kill", "-s", signal, Long.toString(pid))
+        int result = new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid))
                 .inheritIO()
                 .start()
                 .waitFor();

@@ -69,6 +69,6 @@ class SynchronousSettingsIT {
     }
 
     private static void signal(String signal, String pid) throws IOException {
-        new ProcessBuilder("kill", "-" + signal, pid).start().onExit().join();
+        new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, pid).start().onExit().join();
     }
 }

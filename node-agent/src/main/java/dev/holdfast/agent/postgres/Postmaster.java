@@ -249,7 +249,8 @@ final class Postmaster {
      */
     private static void signal(String signal, long pid) throws PostgresException {
         try {
-            Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(pid))
+            // The shell builtin: minimal systems have no kill executable.
+            Process kill = new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -108,7 +108,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     static void signal(String signal, long pid) throws IOException, InterruptedException {
-        finish(new ProcessBuilder("kill", "-" + signal, Long.toString(pid)));
+        finish(new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid)));
     }
 
     public PostgresForTests.Database database(String name) {
