@@ -233,6 +233,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
+            <excludedGroups>system</excludedGroups>
             <!-- The JDK rejects this launch mechanism, so a unit test that starts a process fails. -->
             <argLine>${tests.jvm} -Djdk.lang.Process.launchMechanism=FORBIDDEN_IN_UNIT_TESTS</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -438,8 +439,22 @@
       <id>system</id>
       <properties>
         <tests.unit.phase>none</tests.unit.phase>
-        <tests.it.tags>system</tests.it.tags>
+        <tests.it.tags>system | sampled</tests.it.tags>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*IT.java</include>
+                <include>**/*Test.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -89,6 +89,16 @@
           </compilerArgs>
         </configuration>
       </plugin>
+      <!-- The unit tier runs a sample of the seeds. The system tier runs the full counts that the tests define. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <holdfast.simulation.seeds>50</holdfast.simulation.seeds>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
@@ -47,6 +48,7 @@ class LatencyBalancingIT {
     }
 
     @Test
+    @Tag("system")
     void aNodeThatFailsQuicklyIsNotTakenForAQuickOne() {
         TestNode failing = nodes.getFirst();
         failing.behave(TestNode.status(503));

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
@@ -254,6 +255,7 @@ class LimitsIT {
 
     /** So late that nobody ever sees how late. It answers others at once, so it isn't silent, and no row of failures counts. */
     @Test
+    @Tag("system")
     void ejectsANodeWhoseAnswersAreGivenUpBeforeTheyAreLate() {
         try (Load load = new Load(gateway, 16)) {
             load.letPass(2_000); // Or no node answers within 100 ms at first.

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -19,15 +20,25 @@ public final class NoLeaks implements AfterAllCallback {
 
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
 
+    private static final AtomicBoolean ALLOCATED = new AtomicBoolean();
+
     /** Made before any test class is used: what has a detector already keeps it. */
     public NoLeaks() {
+        // Track every buffer and where it was allocated, but do not take a stack trace on each access.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.targetRecords", "0");
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
         ResourceLeakDetectorFactory.setResourceLeakDetectorFactory(new ResourceLeakDetectorFactory() {
             @Override
             @SuppressWarnings("deprecation") // Netty's other methods lead to this one.
             public <T> ResourceLeakDetector<T> newResourceLeakDetector(
                     Class<T> resource, int samplingInterval, long maxActive) {
-                ResourceLeakDetector<T> detector = new ResourceLeakDetector<>(resource, samplingInterval);
+                ResourceLeakDetector<T> detector = new ResourceLeakDetector<>(resource, samplingInterval) {
+                    @Override
+                    protected Object getInitialHint(String resourceType) {
+                        ALLOCATED.set(true);
+                        return resourceType;
+                    }
+                };
                 detector.setLeakListener((type, records) -> LEAKS.add(type + records));
                 return detector;
             }
@@ -36,10 +47,14 @@ public final class NoLeaks implements AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) throws InterruptedException {
+        if (!ALLOCATED.get()) {
+            return; // Full collections take longer than most test classes that use no buffer.
+        }
         // What the first collection finds has been told by the end of the second.
         collectGarbage();
         collectGarbage();
         ByteBufAllocator.DEFAULT.buffer(1).release();
+        ALLOCATED.set(false);
         List<String> found = List.copyOf(LEAKS);
         LEAKS.clear();
         if (!found.isEmpty()) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class AdoptionOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void aServerWithItsConfigurationElsewhereKeepsItToo() throws Exception {
         Path programs = PostgresForAgents.installed().orElse(PostgresForAgents.programs());
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs);

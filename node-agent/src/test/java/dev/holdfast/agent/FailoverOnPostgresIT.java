@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,6 +187,7 @@ class FailoverOnPostgresIT {
 
     /** It was marked as a standby while it was down, so that nobody gets a second primary. */
     @Test
+    @Tag("system")
     void aPrimaryThatSomebodyElseHasStartedAgainBecomesOneAgain() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start()) {
@@ -215,6 +217,7 @@ class FailoverOnPostgresIT {
 
     /** The copy needs the slot that the standby has. */
     @Test
+    @Tag("system")
     void aStandbyThatRunsIsReplacedByACopy() throws Exception {
         Path programs = PostgresForAgents.installedOrSkip();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
@@ -231,6 +234,7 @@ class FailoverOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void theEndOfAServerIsReportedAtOnceAndNotAtTheNextLook() throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs())
                 .with("holdfast.agent.interval", "10s")
@@ -256,6 +260,7 @@ class FailoverOnPostgresIT {
 
     /** The agent's own sessions go on while the server's first process hangs; nobody else gets in. */
     @Test
+    @Tag("system")
     void aServerThatTakesNoNewSessionsIsNotVouchedFor() throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs()).start()) {
             a.obey(1, 1, new OrderAction.Create());
@@ -272,6 +277,7 @@ class FailoverOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void aServerThatAnswersItsAgentNoMoreIsNotTakenForOneThatStarts() throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs())
                 .with("holdfast.agent.postgres.call-timeout", "1s")
@@ -298,6 +304,7 @@ class FailoverOnPostgresIT {
 
     /** A switchover that was given up would else stop its primary all the same, once the checkpoint is done. */
     @Test
+    @Tag("system")
     void aFenceThatWaitsForItsCheckpointIsCalledOffByTheNextEpoch() throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs()).start()) {
             a.obey(1, 1, new OrderAction.Create());
@@ -321,6 +328,7 @@ class FailoverOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void aPrimaryThatHearsNeitherItsStandbysNorTheControlPlaneEndsItsSessionsAndStops() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs)
@@ -343,6 +351,7 @@ class FailoverOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void anAgentThatWasKilledGoesOnWithWhatMakesNoPrimary() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start()) {

@@ -9,10 +9,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node's disks would fill up with is cut back while its server runs. */
+@Tag("system")
 class HousekeepingOnPostgresIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

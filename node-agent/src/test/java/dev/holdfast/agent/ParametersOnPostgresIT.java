@@ -13,6 +13,7 @@ import dev.holdfast.model.topology.ClusterId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +93,7 @@ class ParametersOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void whatCannotBeTakenUpForAnotherReasonIsNotRefused() throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs())
                 .with("holdfast.agent.postgres.call-timeout", "1s")
@@ -138,6 +140,7 @@ class ParametersOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void aCloneStartsWithWhatItsPrimaryHasMoreOf() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class StandbysOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void aStandbyReceivesFromTheCandidateBeforeThatIsPromotedAndGoesOverWithIt() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
@@ -93,6 +95,7 @@ class StandbysOnPostgresIT {
 
     /** The one that received the last write may be one that must not be promoted, or isn't the one that is wanted. */
     @Test
+    @Tag("system")
     void aStandbyThatHasLetGoGetsWhatItLacksFromAnotherAndLetsGoAgain() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();

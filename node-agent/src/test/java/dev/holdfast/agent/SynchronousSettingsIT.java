@@ -10,9 +10,11 @@ import dev.holdfast.model.replication.Synchronous;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class SynchronousSettingsIT {
 
     @TempDir

@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,6 +154,7 @@ class OnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void smallChangesGoOnWhileTheLargestClusterIsDeclared() throws Exception {
         assertThat(put("regions/eu", ApiTest.EU, null, null)).hasStatus(201);
         AtomicBoolean declaring = new AtomicBoolean(true);
@@ -186,6 +188,7 @@ class OnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void hostileDocumentsAreRefusedHereAsInMemory() {
         Map<String, Integer> outcomes = new HostileRun(mvc, store).send(500, () -> {
             assertThat(put("regions/eu", ApiTest.EU, null, null)).hasStatus2xxSuccessful();

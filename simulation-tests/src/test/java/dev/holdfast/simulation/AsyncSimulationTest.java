@@ -3,6 +3,7 @@ package dev.holdfast.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -19,6 +20,7 @@ class AsyncSimulationTest {
     private static final int CUT_OFF_WORLDS = 100;
 
     @Test
+    @Tag("sampled")
     void anAsyncPrimaryIsReplacedOnlyWhenItsLeaseIsOverAndEveryLossIsTold(TestInfo test) {
         long failovers = 0;
         long lost = 0;
@@ -54,6 +56,7 @@ class AsyncSimulationTest {
     }
 
     @Test
+    @Tag("sampled")
     void changingTheDurabilityOfALivingClusterLosesNothingThatQuorumPromises(TestInfo test) {
         long failovers = 0;
         for (long seed = FROM; seed < FROM + SEEDS; seed++) {

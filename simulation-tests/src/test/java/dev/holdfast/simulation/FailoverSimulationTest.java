@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class FailoverSimulationTest {
     private static final long MOST_SEEDS_TO_FIND_A_MISTAKE = 4000;
 
     @Test
+    @Tag("sampled")
     void keepsItsPromisesWhateverFails(TestInfo test) {
         long failovers = 0;
         long writes = 0;
@@ -156,6 +158,7 @@ class FailoverSimulationTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("system")
     void noticesABrokenRule(BrokenRules broken) {
         assertThat(violation(new Options(broken.rules(), Options.Check.EPOCH_AND_STEP)))
                 .isPresent();
@@ -163,6 +166,7 @@ class FailoverSimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EPOCH_AND_STEP")
+    @Tag("system")
     void noticesAgentsThatObeyOldOrders(Options.Check check) {
         assertThat(violation(new Options(Rules.SOUND, check))).isPresent();
     }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -622,6 +623,7 @@ class OperationRunnerTest {
     }
 
     @Test
+    @Tag("system")
     void aLargeRollingRestartCostsNoMoreForEachNodeThanASmallOne() {
         // With work in the square of the 40,000 steps, this would not end.
         SimulatedCluster world = new SimulatedCluster(5_000, 5, true);

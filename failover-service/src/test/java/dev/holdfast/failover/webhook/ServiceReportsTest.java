@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -301,6 +302,7 @@ class ServiceReportsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {0, 1_000, 2_000, 3_000})
+    @Tag("system")
     void twoNodesAreNeverActiveWhateverTheHooksDo(long first) {
         int promotions = 0;
         for (long seed = first; seed < first + 250; seed++) {

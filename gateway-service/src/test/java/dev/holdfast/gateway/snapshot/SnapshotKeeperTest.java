@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class SnapshotKeeperTest {
     }
 
     @Test
+    @Tag("system")
     void triesAgainWhenAWriteHasFailed() throws IOException {
         Files.createDirectories(obstacle);
         keeper.keep(state(1));
@@ -75,6 +77,7 @@ class SnapshotKeeperTest {
     }
 
     @Test
+    @Tag("system")
     void prefersANewerStateToTheOneThatFailed() throws IOException {
         Files.createDirectories(obstacle);
         keeper.keep(state(1));

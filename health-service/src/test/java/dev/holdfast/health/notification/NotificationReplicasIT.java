@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -123,6 +124,7 @@ class NotificationReplicasIT {
     }
 
     @Test
+    @Tag("system")
     void theSecondTakesOverWhenTheFirstFreezesAndTheFirstStaysOutOnceItThaws() {
         FreezableLeases freezable = new FreezableLeases(opened.leases());
         begin("health-1", freezable);

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,6 +264,7 @@ class ObserverSimulationTest {
     /** {@code -Dholdfast.bound.seeds=1000} for the long run. */
     @ParameterizedTest
     @CsvSource({"1,3", "2,3", "3,3", "4,3", "1,2", "2,2", "3,2", "4,2"})
+    @Tag("system")
     void findsFrozenNodesWithinTheBoundBesideClustersThatAreCheckedRarely(int frozen, int fall) {
         HealthCheck fast = check(Duration.ofMillis(250), Duration.ofMillis(200), fall);
         Duration bound = fast.interval().multipliedBy(fall).plus(fast.timeout());
@@ -606,6 +608,7 @@ class ObserverSimulationTest {
 
     /** {@code -Dholdfast.flapping.seeds=10000} for the long run. */
     @Test
+    @Tag("system")
     void aCheckThatFailsHalfTheTimeForAMinuteGivesAtMostTwoTransitions() {
         int seeds = Integer.getInteger("holdfast.flapping.seeds", 200);
         int most = 0;

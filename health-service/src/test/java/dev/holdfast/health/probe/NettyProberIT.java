@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -260,6 +261,7 @@ class NettyProberIT {
     }
 
     @Test
+    @Tag("system")
     void plainHttpOnATlsCheckIsAnUnexpectedAnswer() throws IOException {
         int port = serve(answer(200, "ok"));
         assertThat(probe(port, check(CheckType.HTTPS, "/", "200", false)).outcome())

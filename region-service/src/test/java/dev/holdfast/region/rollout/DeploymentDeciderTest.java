@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -318,6 +319,7 @@ class DeploymentDeciderTest {
 
     /** What has to hold whatever happens is checked by the world at every tick. */
     @Property(tries = 300)
+    @Tag("system")
     void whateverFailsAndWhateverOperatorsDoEnoughInstancesServe(@ForAll long seed) {
         Random random = new Random(seed);
         Strategy.Type type = any(Strategy.Type.class, random);

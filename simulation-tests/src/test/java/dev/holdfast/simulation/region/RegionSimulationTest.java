@@ -3,6 +3,7 @@ package dev.holdfast.simulation.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many worlds is set as for failovers: {@code -Dholdfast.simulation.seeds=1 -Dholdfast.simulation.from=SEED} runs one alone. */
@@ -28,6 +29,7 @@ class RegionSimulationTest {
     }
 
     @Test
+    @Tag("sampled")
     void someRegionServesWhateverFailsAndWhateverOperatorsDoAtOnce() {
         long refusals = 0;
         for (long seed = FROM; seed < FROM + SEEDS; seed++) {
@@ -46,6 +48,7 @@ class RegionSimulationTest {
     }
 
     @Test
+    @Tag("sampled")
     void aTenthMoreOrLessUsersChangeNothing() {
         for (long seed = FROM; seed < FROM + SEEDS / 10 + 1; seed++) {
             run(seed, RegionWorld::tickWithUsersOnly, world -> {

@@ -43,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Services and EndpointSlices in a Kubernetes API that keeps what it is given, versions included. */
@@ -170,6 +171,7 @@ class KubernetesPlaceTest {
      * for which there is no slice yet, or after it. Whatever it makes then, nobody is led to where it leads.
      */
     @Test
+    @Tag("system")
     void whenAnOlderStateComesLateNobodyIsLedThere() throws Exception {
         Endpoints older = endpoints(7, 70, "10.0.0.6:5432");
         Endpoints newer = endpoints(8, 80, "10.0.0.8:6000");
