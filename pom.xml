@@ -234,8 +234,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
             <excludedGroups>system</excludedGroups>
-            <!-- The JDK rejects this launch mechanism, so a unit test that starts a process fails. -->
-            <argLine>${tests.jvm} -Djdk.lang.Process.launchMechanism=FORBIDDEN_IN_UNIT_TESTS</argLine>
+            <!-- The two properties enable ExternalProcessCheck. -->
+            <argLine>${tests.jvm} -Dholdfast.test.unit=true -Djunit.jupiter.extensions.autodetection.enabled=true</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
