@@ -208,7 +208,10 @@ final class AgentUnderTest implements AutoCloseable {
     }
 
     static void signal(String signal, String process) throws IOException {
-        new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, process).start().onExit().join();
+        new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, process)
+                .start()
+                .onExit()
+                .join();
     }
 
     /** Ends the agent, and leaves its server running. */

@@ -71,6 +71,9 @@ class SynchronousSettingsIT {
     }
 
     private static void signal(String signal, String pid) throws IOException {
-        new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, pid).start().onExit().join();
+        new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, pid)
+                .start()
+                .onExit()
+                .join();
     }
 }

@@ -204,7 +204,9 @@ class SupervisorIT {
     }
 
     private static void signal(String signal, long pid) throws IOException, InterruptedException {
-        new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid)).start().waitFor();
+        new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid))
+                .start()
+                .waitFor();
     }
 
     private ProcessDefinition passing(String script) throws IOException {
