@@ -1,8 +1,10 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.hints.HintSettings;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,12 +12,14 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
 /** The calls to the observers. Without a service token there are none: nobody would take them. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({ServiceAddresses.class, AccessSettings.class})
+@Import(ServiceDiscoveryConfiguration.class)
+@EnableConfigurationProperties(AccessSettings.class)
 class HintConfiguration {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -35,13 +39,13 @@ class HintConfiguration {
 
     @Bean
     HintSender hintSender(
-            ServiceAddresses services,
+            ServiceDirectory services,
             AccessSettings access,
             ConnectionProvider observerConnections,
             MeterRegistry meters,
             NanoClock nanoClock) {
         HintSettings settings = access.serviceToken()
-                .map(token -> new HintSettings(services.health(), token, TIMEOUT, INTERVAL))
+                .map(token -> new HintSettings(services.addresses(ServiceId.HEALTH), token, TIMEOUT, INTERVAL))
                 .orElseGet(() -> HintSettings.NONE);
         return new HintSender(
                 settings, HttpClient.create(observerConnections), HoldfastJson.jsonMapper(), meters, nanoClock);

@@ -4,7 +4,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
@@ -48,10 +50,13 @@ public final class HttpClients {
     }
 
     /** Clients of all replicas of one service. */
-    public <T> Replicas<T> replicas(Class<T> api, List<URI> addresses, Duration timeout) {
-        return new Replicas<>(addresses.stream()
-                .map(address -> service(api, address, timeout))
-                .toList());
+    public <T> Replicas<T> replicas(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+        return new Replicas<>(byAddress(api, addresses, timeout));
+    }
+
+    /** Returns a thread-safe supplier of immutable snapshots: one client per current address, keyed by base URL. */
+    public <T> Supplier<Map<String, T>> byAddress(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+        return new ClientCache<>(addresses, address -> service(api, address, timeout));
     }
 
     private RestClient.Builder withTimeout(Duration timeout) {

@@ -1,8 +1,11 @@
 package dev.holdfast.client;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.ResourceAccessException;
@@ -15,25 +18,24 @@ import org.springframework.web.client.RestClientResponseException;
  */
 public final class Replicas<T> {
 
-    private final List<T> clients;
-    private final AtomicInteger preferred = new AtomicInteger();
+    private final Supplier<Map<String, T>> clients;
+    private volatile String preferred = "";
 
-    public Replicas(List<T> clients) {
-        if (clients.isEmpty()) {
-            throw new IllegalArgumentException("a service needs at least one address");
-        }
-        this.clients = List.copyOf(clients);
+    /** @param clients supplies the current replicas by address; read once per call, which fails if there are none */
+    public Replicas(Supplier<Map<String, T>> clients) {
+        this.clients = clients;
     }
 
     /** The first answer; when none answers, the last failure. A client error is an answer: the others would say the same. */
     public <R> R call(Function<? super T, ? extends R> call) {
-        int first = preferred.get();
-        RestClientException failure = new ResourceAccessException("no replica was asked");
-        for (int offset = 0; offset < clients.size(); offset++) {
-            int index = (first + offset) % clients.size();
+        List<Map.Entry<String, T>> order = new ArrayList<>(clients.get().entrySet());
+        int first = order.stream().map(Map.Entry::getKey).toList().indexOf(preferred);
+        Collections.rotate(order, -Math.max(first, 0));
+        RestClientException failure = new ResourceAccessException("no replica is configured or discovered");
+        for (Map.Entry<String, T> replica : order) {
             try {
-                R answer = call.apply(clients.get(index));
-                preferred.set(index);
+                R answer = call.apply(replica.getValue());
+                preferred = replica.getKey();
                 return answer;
             } catch (RestClientException e) {
                 if (!isWorthAnotherReplica(e)) {

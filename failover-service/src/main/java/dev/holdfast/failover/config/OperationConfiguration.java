@@ -3,9 +3,11 @@ package dev.holdfast.failover.config;
 import dev.holdfast.api.GatewayNodesApi;
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
-import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.client.HttpClients;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.failover.client.NodeChecks;
 import dev.holdfast.failover.client.NodeOrders;
 import dev.holdfast.failover.client.RestartHooks;
@@ -18,19 +20,18 @@ import dev.holdfast.failover.runner.OperationRunner;
 import dev.holdfast.model.store.ClusterStateStore;
 import dev.holdfast.model.store.Leases;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.net.URI;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
 /** Wires the running of operations. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({OperationSettings.class, ServiceAddresses.class, AccessSettings.class})
+@Import(ServiceDiscoveryConfiguration.class)
+@EnableConfigurationProperties({OperationSettings.class, AccessSettings.class})
 class OperationConfiguration {
 
     @Bean
@@ -54,22 +55,22 @@ class OperationConfiguration {
     ActionRunner actionRunner(
             RestClient.Builder builder,
             OperationSettings settings,
-            ServiceAddresses addresses,
+            ServiceDirectory services,
             AccessSettings access,
             ExecutorService operationCalls,
             FailoverDesk failoverDesk,
             OperationMetrics metrics) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
-        Map<String, GatewayNodesApi> gateways = new HashMap<>();
-        for (URI gateway : addresses.gateways()) {
-            gateways.put(gateway.toString(), clients.service(GatewayNodesApi.class, gateway, settings.callTimeout()));
-        }
         return new ActionRunner(
                 new ActionRunner.Remote(
-                        new NodeOrders(clients.replicas(NodesApi.class, addresses.region(), settings.callTimeout())),
+                        new NodeOrders(clients.replicas(
+                                NodesApi.class, services.addresses(ServiceId.REGION), settings.callTimeout())),
                         new NodeChecks(checkTimeout -> clients.replicas(
-                                NodeProbeApi.class, addresses.health(), checkTimeout.plus(settings.callTimeout()))),
-                        gateways,
+                                NodeProbeApi.class,
+                                services.addresses(ServiceId.HEALTH),
+                                checkTimeout.plus(settings.callTimeout()))),
+                        clients.byAddress(
+                                GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
                         new RestartHooks(clients::plain),
                         failoverDesk::ask),
                 settings.timings(),

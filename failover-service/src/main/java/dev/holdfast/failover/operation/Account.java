@@ -84,6 +84,9 @@ final class Account {
                         .formatted(id);
             case IS_REPLICATING ->
                 "%s replicates: %s.".formatted(id, situation.replicating().told());
+            case TIMED_OUT_WITHOUT_GATEWAYS ->
+                "Cannot verify that %s is drained: no gateway is known after %s. Check holdfast.services.gateways."
+                        .formatted(id, written(situation.bound()));
             case TIME_IS_UP -> timeIsUp(situation);
         };
     }
@@ -190,7 +193,7 @@ final class Account {
                 }
             }
         }
-        String which = doubts.isEmpty() ? "no gateway is known" : String.join("; ", doubts);
+        String which = String.join("; ", doubts);
         String cut = connections == 0
                 ? "%d requests have not ended and are cut".formatted(requests)
                 : requests == 0

@@ -140,6 +140,7 @@ final class Edges {
                 .running(StepGuard.STOPPING, StepState.SKIPPED, "the node goes back into service")
                 .running(StepGuard.CHANGED_BY_OTHERS, StepState.FAILED, "it gets requests again, or is out already")
                 .running(StepGuard.GATEWAYS_IDLE, StepState.SUCCEEDED, "its requests have ended")
+                .running(StepGuard.TIMED_OUT_WITHOUT_GATEWAYS, StepState.FAILED, "the drain cannot be verified")
                 .running(StepGuard.TIME_IS_UP, StepState.SUCCEEDED, "its requests had their time; the rest is cut");
         table.of(StepKind.MAINTENANCE)
                 .running(StepGuard.CHANGED_BY_OTHERS, StepState.FAILED, "it gets requests again")

@@ -90,6 +90,10 @@ enum StepGuard {
             "the primary is STEADY, the synchronous settings are claimed, and the node is the primary or among the"
                     + " synchronous standbys",
             situation -> situation.replicating().isReplicating(situation.nodeId())),
+    TIMED_OUT_WITHOUT_GATEWAYS(
+            "the step timed out and no gateway is known",
+            situation -> situation.snapshot().gateways().isEmpty()
+                    && !situation.snapshot().now().isBefore(situation.deadline())),
     TIME_IS_UP("its time is up", situation -> !situation.snapshot().now().isBefore(situation.deadline()));
 
     private final String description;

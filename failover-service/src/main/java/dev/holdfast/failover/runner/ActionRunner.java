@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ public final class ActionRunner {
 
     private final NodeOrders orders;
     private final NodeChecks checks;
-    private final Map<String, GatewayNodesApi> gateways;
+    private final Supplier<Map<String, GatewayNodesApi>> gateways;
     private final RestartHooks hooks;
     private final PrimaryRequests primaries;
     private final RunnerTimings timings;
@@ -49,7 +50,7 @@ public final class ActionRunner {
             Remote remote, RunnerTimings timings, Executor executor, LongSupplier nanoClock, OperationMetrics metrics) {
         this.orders = remote.orders();
         this.checks = remote.checks();
-        this.gateways = Map.copyOf(remote.gateways());
+        this.gateways = remote.gateways();
         this.hooks = remote.hooks();
         this.primaries = remote.primaries();
         this.timings = timings;
@@ -61,17 +62,17 @@ public final class ActionRunner {
     /**
      * Whom actions reach.
      *
-     * @param gateways by their addresses
+     * @param gateways supplies the current gateways by address
      */
     public record Remote(
             NodeOrders orders,
             NodeChecks checks,
-            Map<String, GatewayNodesApi> gateways,
+            Supplier<Map<String, GatewayNodesApi>> gateways,
             RestartHooks hooks,
             PrimaryRequests primaries) {}
 
     List<String> gatewayAddresses() {
-        return gateways.keySet().stream().sorted().toList();
+        return gateways.get().keySet().stream().sorted().toList();
     }
 
     /** @param now by the store's clock */
@@ -80,11 +81,12 @@ public final class ActionRunner {
             case Action.SetAdminState order ->
                 run(watch, key(order), timings.retryDelay(), () -> set(order, watch.startedBy()));
             case Action.AskGateways question ->
-                gateways.forEach((address, gateway) -> run(
-                        watch,
-                        key(question) + " " + address,
-                        timings.tickInterval(),
-                        () -> ask(question.node(), address, gateway)));
+                gateways.get()
+                        .forEach((address, gateway) -> run(
+                                watch,
+                                key(question) + " " + address,
+                                timings.tickInterval(),
+                                () -> ask(question.node(), address, gateway)));
             case Action.CallRestartHook order -> {
                 if (!(watch.evidence().restarts().get(order.node()) instanceof RestartAnswer.Done)) {
                     run(watch, key(order), timings.retryDelay(), () -> restart(order, watch));

@@ -79,8 +79,8 @@ class ClientsTest {
 
     @Test
     void anOrderNamesItsVersionTheUserAndTheService() throws IOException {
-        NodeOrders orders =
-                new NodeOrders(clients.replicas(NodesApi.class, List.of(server("region", 200, NODE_VIEW)), TIMEOUT));
+        List<URI> addresses = List.of(server("region", 200, NODE_VIEW));
+        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
         assertThat(orders.set(order(), "alice").version()).isEqualTo(new Revision(8));
         Seen request = seen.getFirst();
         assertThat(request.line()).isEqualTo("PUT /api/v1/nodes/node-1/admin-state?force=true");
@@ -93,7 +93,7 @@ class ClientsTest {
     @Test
     void asksTheNextReplicaWhenOneIsGoneFrozenOrBroken() throws IOException {
         List<URI> addresses = List.of(gone(), frozen(), server("broken", 503, ""), server("alive", 200, NODE_VIEW));
-        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, addresses, TIMEOUT));
+        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
         orders.set(order(), "alice");
         orders.set(order(), "alice");
         assertThat(seen.stream().map(Seen::server))
@@ -106,8 +106,8 @@ class ClientsTest {
         String problem = """
                 {"type":"urn:holdfast:problem:stale-version","title":"t","status":412,"detail":"It is at 9 now.",
                  "code":"stale-version","errors":[]}""";
-        NodeOrders orders = new NodeOrders(clients.replicas(
-                NodesApi.class, List.of(server("first", 412, problem), server("second", 200, NODE_VIEW)), TIMEOUT));
+        List<URI> addresses = List.of(server("first", 412, problem), server("second", 200, NODE_VIEW));
+        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
         assertThatThrownBy(() -> orders.set(order(), "alice"))
                 .isInstanceOfSatisfying(
                         HttpClientErrorException.class,
@@ -117,7 +117,8 @@ class ClientsTest {
 
     @Test
     void saysThatNobodyAnsweredWithinTheTimeouts() throws IOException {
-        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, List.of(frozen(), gone()), TIMEOUT));
+        List<URI> addresses = List.of(frozen(), gone());
+        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
         assertThatThrownBy(() -> orders.set(order(), "alice"))
                 .isInstanceOfSatisfying(
                         ResourceAccessException.class,
@@ -127,7 +128,8 @@ class ClientsTest {
     @Test
     void hasANodeCheckedAndAsksAGateway() throws IOException {
         URI health = server("health", 200, PROBE);
-        NodeChecks checks = new NodeChecks(timeout -> clients.replicas(NodeProbeApi.class, List.of(health), TIMEOUT));
+        NodeChecks checks =
+                new NodeChecks(timeout -> clients.replicas(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
         assertThat(checks.check(new Action.CheckNode(NODE, Duration.ofSeconds(1), TIMEOUT))
                         .outcome())
                 .isEqualTo(ProbeOutcome.SUCCESS);

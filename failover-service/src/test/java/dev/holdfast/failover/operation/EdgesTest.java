@@ -72,6 +72,7 @@ class EdgesTest {
         private boolean peersHealthy;
         private boolean earlierStepsSkipped;
         private AdminState adminState = AdminState.ENABLED;
+        private List<String> gateways = List.of(SimulatedCluster.GATEWAY);
         private Evidence evidence = Evidence.NONE;
         private PrimaryRecord primary = unsettled(OTHER);
         private Optional<PostgresSettings> postgresql = Optional.empty();
@@ -183,6 +184,19 @@ class EdgesTest {
     }
 
     @Test
+    void drainWaitsForNewGatewaysAndForAnEmptyGatewayList() {
+        Facts facts = new Facts();
+        facts.adminState = AdminState.DRAINING;
+        facts.evidence = gateway(CHANGED, 0);
+        for (List<String> gateways : List.of(List.<String>of(), List.of(SimulatedCluster.GATEWAY, "starting"))) {
+            facts.gateways = gateways;
+            assertThat(OperationDecider.decide(snapshot(StepKind.AWAIT_IDLE, StepState.RUNNING, facts))
+                            .changes())
+                    .isFalse();
+        }
+    }
+
+    @Test
     void aCancelledRestartAsksForNoSwitchover() {
         Facts facts = new Facts();
         facts.primary = settled(NODE);
@@ -286,6 +300,10 @@ class EdgesTest {
             case SERVER_RESTARTED -> facts.primary = restarted(Servicing.Restart.State.DONE);
             case SERVER_RESTART_GIVEN_UP -> facts.primary = restarted(Servicing.Restart.State.GIVEN_UP);
             case BECAME_PRIMARY -> facts.primary = unsettled(NODE);
+            case TIMED_OUT_WITHOUT_GATEWAYS -> {
+                facts.gateways = List.of();
+                facts.now = START.plus(Duration.ofDays(1));
+            }
             case TIME_IS_UP -> facts.now = START.plus(Duration.ofDays(1));
         }
         return facts;
@@ -346,7 +364,7 @@ class EdgesTest {
                 facts.trigger,
                 operation,
                 Optional.of(members(facts)),
-                List.of(SimulatedCluster.GATEWAY),
+                facts.gateways,
                 facts.evidence,
                 SimulatedCluster.LIMITS);
     }

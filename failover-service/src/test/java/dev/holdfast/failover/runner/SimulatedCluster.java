@@ -181,9 +181,9 @@ public final class SimulatedCluster {
         OperationMetrics metrics = new OperationMetrics(meters);
         ActionRunner actions = new ActionRunner(
                 new ActionRunner.Remote(
-                        new NodeOrders(new Replicas<NodesApi>(List.of(new RegionService()))),
-                        new NodeChecks(timeout -> new Replicas<NodeProbeApi>(List.of(this::probe))),
-                        Map.of(GATEWAY, (GatewayNodesApi) this::askGateway),
+                        new NodeOrders(new Replicas<NodesApi>(() -> Map.of("region", new RegionService()))),
+                        new NodeChecks(timeout -> new Replicas<NodeProbeApi>(() -> Map.of("health", this::probe))),
+                        () -> Map.of(GATEWAY, (GatewayNodesApi) this::askGateway),
                         new RestartHooks(timeout -> RestClient.builder()
                                 .requestFactory(this::hookRequest)
                                 .build()),

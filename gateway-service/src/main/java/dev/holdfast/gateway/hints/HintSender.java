@@ -76,7 +76,7 @@ public final class HintSender implements AutoCloseable {
 
     private void tell(NodeId node, NodeFailureHint hint) {
         byte[] written = json.writeValueAsBytes(hint);
-        settings.observers().forEach(observer -> send(observer, node, written));
+        settings.observers().get().forEach(observer -> send(observer, node, written));
     }
 
     /** Forgets a node that is gone. */

@@ -2,28 +2,30 @@ package dev.holdfast.region.evacuation;
 
 import dev.holdfast.api.PrimariesApi;
 import dev.holdfast.api.RegionTrafficApi;
-import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.client.HttpClients;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.model.store.ClusterStateReplica;
 import dev.holdfast.model.store.ClusterStateStore;
 import dev.holdfast.model.store.HeldLease;
 import dev.holdfast.model.store.Leases;
 import dev.holdfast.region.load.TrafficDesk;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
 /** Wires what looks after regions. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({EvacuationSettings.class, ServiceAddresses.class, AccessSettings.class})
+@Import(ServiceDiscoveryConfiguration.class)
+@EnableConfigurationProperties({EvacuationSettings.class, AccessSettings.class})
 class EvacuationConfiguration {
 
     /** How long regions go without being looked after when the replica that does dies. */
@@ -42,17 +44,13 @@ class EvacuationConfiguration {
 
     @Bean
     TrafficDesk trafficDesk(
-            RestClient.Builder builder,
-            ServiceAddresses addresses,
-            AccessSettings access,
-            ExecutorService regionCalls) {
+            RestClient.Builder builder, ServiceDirectory services, AccessSettings access, ExecutorService regionCalls) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
-        Map<String, RegionTrafficApi> gateways = new HashMap<>();
-        addresses
-                .gateways()
-                .forEach(address -> gateways.put(
-                        address.toString(), clients.service(RegionTrafficApi.class, address, ANSWER_TIMEOUT)));
-        return new TrafficDesk(gateways, regionCalls, System::nanoTime);
+        return new TrafficDesk(
+                clients.byAddress(RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), ANSWER_TIMEOUT),
+                services.isConfigured(ServiceId.GATEWAYS),
+                regionCalls,
+                System::nanoTime);
     }
 
     @Bean
@@ -68,7 +66,7 @@ class EvacuationConfiguration {
             ClusterStateReplica replica,
             RegionWatch watch,
             RestClient.Builder builder,
-            ServiceAddresses addresses,
+            ServiceDirectory services,
             AccessSettings access,
             ExecutorService regionCalls,
             EvacuationSettings settings) {
@@ -83,7 +81,8 @@ class EvacuationConfiguration {
                                 System::nanoTime),
                         watch,
                         new PrimaryMoves(
-                                clients.replicas(PrimariesApi.class, addresses.failover(), ANSWER_TIMEOUT),
+                                clients.replicas(
+                                        PrimariesApi.class, services.addresses(ServiceId.FAILOVER), ANSWER_TIMEOUT),
                                 regionCalls,
                                 System::nanoTime),
                         settings,

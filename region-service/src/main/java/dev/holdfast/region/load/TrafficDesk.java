@@ -11,13 +11,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,33 +28,48 @@ public final class TrafficDesk {
 
     private static final Logger log = LoggerFactory.getLogger(TrafficDesk.class);
 
-    private final Map<String, RegionTrafficApi> gateways;
+    private final Supplier<Map<String, RegionTrafficApi>> gateways;
+    private final boolean gatewaysExpected;
     private final Executor calls;
     private final LongSupplier nanoClock;
     private final Map<String, TrafficSamples> samples = new ConcurrentHashMap<>();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
-    /** @param gateways by address */
-    public TrafficDesk(Map<String, RegionTrafficApi> gateways, Executor calls, LongSupplier nanoClock) {
-        this.gateways = Map.copyOf(gateways);
+    /**
+     * @param gateways supplies the current gateways by address
+     * @param gatewaysExpected whether an empty map means unknown traffic; false for an installation without gateways
+     */
+    public TrafficDesk(
+            Supplier<Map<String, RegionTrafficApi>> gateways,
+            boolean gatewaysExpected,
+            Executor calls,
+            LongSupplier nanoClock) {
+        this.gateways = gateways;
+        this.gatewaysExpected = gatewaysExpected;
         this.calls = calls;
         this.nanoClock = nanoClock;
     }
 
     /** Asks those whose answer isn't still to come. */
     public void ask() {
-        gateways.forEach((address, gateway) -> {
-            samples.computeIfAbsent(address, _ -> new TrafficSamples(nanoClock.getAsLong()));
+        Map<String, RegionTrafficApi> current = gateways.get();
+        long now = nanoClock.getAsLong();
+        // A removed gateway counts for one more window, until the rates of the others include its share.
+        samples.entrySet()
+                .removeIf(entry -> !current.containsKey(entry.getKey())
+                        && !entry.getValue().tells(now));
+        current.forEach((address, gateway) -> {
+            TrafficSamples history = samples.computeIfAbsent(address, _ -> new TrafficSamples(now));
             if (asked.add(address)) {
-                calls.execute(() -> ask(address, gateway));
+                calls.execute(() -> ask(address, gateway, history));
             }
         });
     }
 
-    private void ask(String address, RegionTrafficApi gateway) {
+    private void ask(String address, RegionTrafficApi gateway, TrafficSamples history) {
         try {
             GatewayTrafficView counted = gateway.traffic();
-            Objects.requireNonNull(samples.get(address)).add(nanoClock.getAsLong(), counted);
+            history.add(nanoClock.getAsLong(), counted);
         } catch (RestClientException e) {
             log.debug("gateway {} doesn't tell its traffic: {}", address, CallFailures.told(e));
         } finally {
@@ -120,13 +135,19 @@ public final class TrafficDesk {
     }
 
     private Traffic.Told told(long now) {
-        long telling =
-                samples.values().stream().filter(gateway -> gateway.tells(now)).count();
-        if (telling == gateways.size()) {
+        Set<String> current = gateways.get().keySet();
+        if (current.isEmpty() && gatewaysExpected) {
+            return Traffic.Told.TOO_FEW;
+        }
+        List<TrafficSamples> listed = samples.entrySet().stream()
+                .filter(entry -> current.contains(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        long telling = listed.stream().filter(gateway -> gateway.tells(now)).count();
+        if (telling == current.size()) {
             return Traffic.Told.ALL;
         }
-        long lost =
-                samples.values().stream().filter(gateway -> gateway.isLost(now)).count();
-        return telling > 0 && telling + lost == gateways.size() ? Traffic.Told.ALL_BUT_LOST : Traffic.Told.TOO_FEW;
+        long lost = listed.stream().filter(gateway -> gateway.isLost(now)).count();
+        return telling > 0 && telling + lost == current.size() ? Traffic.Told.ALL_BUT_LOST : Traffic.Told.TOO_FEW;
     }
 }

@@ -1,9 +1,10 @@
 package dev.holdfast.region.matrix;
 
 import dev.holdfast.api.ReplicationApi;
-import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.client.HttpClients;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.model.store.ClusterStateReplica;
 import dev.holdfast.model.store.ClusterStateStore;
 import dev.holdfast.region.load.TrafficDesk;
@@ -27,7 +28,7 @@ class RegionMatrixConfiguration {
             ClusterStateReplica replica,
             TrafficDesk traffic,
             RestClient.Builder builder,
-            ServiceAddresses addresses,
+            ServiceDirectory services,
             AccessSettings access,
             MeterRegistry meters) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
@@ -36,6 +37,6 @@ class RegionMatrixConfiguration {
                 store,
                 replica::state,
                 traffic,
-                clients.replicas(ReplicationApi.class, addresses.failover(), ANSWER_TIMEOUT));
+                clients.replicas(ReplicationApi.class, services.addresses(ServiceId.FAILOVER), ANSWER_TIMEOUT));
     }
 }

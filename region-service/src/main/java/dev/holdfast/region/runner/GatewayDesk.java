@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,14 +25,14 @@ final class GatewayDesk {
 
     private static final Logger log = LoggerFactory.getLogger(GatewayDesk.class);
 
-    private final Map<String, GatewayTrafficApi> gateways;
+    private final Supplier<Map<String, GatewayTrafficApi>> gateways;
     private final Executor calls;
     private final Map<Question, Answer> answers = new ConcurrentHashMap<>();
     private final Set<Question> asked = ConcurrentHashMap.newKeySet();
 
-    /** @param gateways by address */
-    GatewayDesk(Map<String, GatewayTrafficApi> gateways, Executor calls) {
-        this.gateways = Map.copyOf(gateways);
+    /** @param gateways supplies the current gateways by address */
+    GatewayDesk(Supplier<Map<String, GatewayTrafficApi>> gateways, Executor calls) {
+        this.gateways = gateways;
         this.calls = calls;
     }
 
@@ -45,9 +46,12 @@ final class GatewayDesk {
 
     /** Asks about these clusters, where an answer isn't still to come, and forgets the others. */
     void ask(Collection<ClusterId> clusters) {
-        answers.keySet().removeIf(question -> !clusters.contains(question.cluster()));
+        Map<String, GatewayTrafficApi> current = gateways.get();
+        answers.keySet()
+                .removeIf(
+                        question -> !clusters.contains(question.cluster()) || !current.containsKey(question.gateway()));
         for (ClusterId cluster : clusters) {
-            gateways.forEach((address, gateway) -> {
+            current.forEach((address, gateway) -> {
                 Question question = new Question(address, cluster);
                 if (asked.add(question)) {
                     calls.execute(() -> ask(question, gateway));
@@ -74,11 +78,11 @@ final class GatewayDesk {
 
     /** Those of the nodes to which no gateway leads anybody any more, by the word of all of them. */
     Set<NodeId> drained(ClusterId cluster, Collection<NodeId> nodes) {
-        List<Answer> all = gateways.keySet().stream()
+        List<Answer> all = gateways.get().keySet().stream()
                 .map(gateway -> answer(gateway, cluster))
                 .toList();
         Set<NodeId> drained = new HashSet<>();
-        if (all.stream().allMatch(Answer::known)) {
+        if (!all.isEmpty() && all.stream().allMatch(Answer::known)) {
             nodes.stream()
                     .filter(node -> all.stream()
                             .allMatch(answer -> hasNothingOf(answer.nodes().get(node))))
@@ -93,7 +97,7 @@ final class GatewayDesk {
 
     /** What the gateways have led to the nodes of the cluster, by gateway, without those that don't answer. */
     Map<String, Map<NodeId, NodeTrafficView>> traffic(ClusterId cluster) {
-        return gateways.keySet().stream()
+        return gateways.get().keySet().stream()
                 .filter(gateway -> answer(gateway, cluster).known())
                 .collect(Collectors.toUnmodifiableMap(
                         Function.identity(), gateway -> answer(gateway, cluster).nodes()));

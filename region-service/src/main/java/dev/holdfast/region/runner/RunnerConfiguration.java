@@ -1,9 +1,11 @@
 package dev.holdfast.region.runner;
 
 import dev.holdfast.api.GatewayTrafficApi;
-import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.client.HttpClients;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.model.store.ClusterStateReplica;
 import dev.holdfast.model.store.ClusterStateStore;
 import dev.holdfast.model.store.HeldLease;
@@ -25,16 +27,13 @@ import java.util.concurrent.Executors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
 /** Wires the carrying out of deployments. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({
-    DeploymentSettings.class,
-    ServiceAddresses.class,
-    AccessSettings.class,
-    KubernetesSettings.class
-})
+@Import(ServiceDiscoveryConfiguration.class)
+@EnableConfigurationProperties({DeploymentSettings.class, AccessSettings.class, KubernetesSettings.class})
 class RunnerConfiguration {
 
     /** How long deployments wait when the replica that carries them out dies. */
@@ -74,17 +73,14 @@ class RunnerConfiguration {
     GatewayDesk gatewayDesk(
             RestClient.Builder builder,
             DeploymentSettings settings,
-            ServiceAddresses addresses,
+            ServiceDirectory services,
             AccessSettings access,
             ExecutorService deploymentCalls) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
-        Map<String, GatewayTrafficApi> gateways = new HashMap<>();
-        addresses
-                .gateways()
-                .forEach(address -> gateways.put(
-                        address.toString(),
-                        clients.service(GatewayTrafficApi.class, address, settings.answerTimeout())));
-        return new GatewayDesk(gateways, deploymentCalls);
+        return new GatewayDesk(
+                clients.byAddress(
+                        GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.answerTimeout()),
+                deploymentCalls);
     }
 
     @Bean

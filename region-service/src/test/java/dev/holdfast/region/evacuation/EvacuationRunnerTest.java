@@ -75,10 +75,10 @@ class EvacuationRunnerTest {
         RegionWatch watch = new RegionWatch(
                 store,
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
-                new TrafficDesk(gateways, Runnable::run, this::nanos),
+                new TrafficDesk(() -> gateways, !gateways.isEmpty(), Runnable::run, this::nanos),
                 SETTINGS.limits());
         PrimaryMoves moves = new PrimaryMoves(
-                new Replicas<PrimariesApi>(List.of((cluster, order) -> {
+                new Replicas<PrimariesApi>(() -> Map.of("failover", (cluster, order) -> {
                     throw new ResourceAccessException("there are no databases here");
                 })),
                 Runnable::run,

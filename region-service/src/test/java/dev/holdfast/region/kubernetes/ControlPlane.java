@@ -33,6 +33,8 @@ final class ControlPlane implements AutoCloseable {
 
     private static final String TOKEN = "a-token";
 
+    private static final String RESTRICTED_TOKEN = "restricted-token";
+
     private static final String MACHINE = "machine";
 
     private static final int KEY_BITS = 2048;
@@ -43,6 +45,8 @@ final class ControlPlane implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final Path kubeconfig;
     private final KubernetesClient client;
+    private final List<String> apiServerArguments;
+    private Process apiServer;
     private int pods;
 
     private ControlPlane(Path directory) throws IOException, GeneralSecurityException {
@@ -52,7 +56,9 @@ final class ControlPlane implements AutoCloseable {
         String peers = "http://127.0.0.1:" + FreePort.find();
         int port = FreePort.find();
         writeKeys();
-        Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",admin,1,\"system:masters\"\n");
+        Files.writeString(
+                directory.resolve("tokens.csv"),
+                TOKEN + ",admin,1,\"system:masters\"\n" + RESTRICTED_TOKEN + ",restricted,2\n");
         Files.writeString(kubeconfig, """
                 apiVersion: v1
                 kind: Config
@@ -69,8 +75,7 @@ final class ControlPlane implements AutoCloseable {
                 "--listen-peer-urls=" + peers,
                 "--initial-advertise-peer-urls=" + peers,
                 "--initial-cluster=default=" + peers);
-        start(
-                "kube-apiserver",
+        apiServerArguments = List.of(
                 "--etcd-servers=" + etcd,
                 "--bind-address=127.0.0.1",
                 "--secure-port=" + port,
@@ -82,6 +87,7 @@ final class ControlPlane implements AutoCloseable {
                 "--service-account-signing-key-file=" + directory.resolve("private.pem"),
                 "--service-cluster-ip-range=10.0.0.0/24",
                 "--disable-admission-plugins=ServiceAccount");
+        apiServer = start("kube-apiserver", apiServerArguments.toArray(String[]::new));
         client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))
                 .build();
@@ -131,7 +137,7 @@ final class ControlPlane implements AutoCloseable {
                 directory.resolve(file), "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n");
     }
 
-    private void start(String program, String... arguments) throws IOException {
+    private Process start(String program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(ControlPlaneCondition.program(program).orElseThrow().toString());
         command.addAll(List.of(arguments));
@@ -140,6 +146,27 @@ final class ControlPlane implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(program + ".log").toFile())
                 .start());
+        return processes.getLast();
+    }
+
+    void killApiServer() throws InterruptedException {
+        apiServer.destroyForcibly().waitFor();
+    }
+
+    /** Starts the API server again with the same port and data, and waits until it is ready. */
+    void restartApiServer() throws IOException {
+        apiServer = start("kube-apiserver", apiServerArguments.toArray(String[]::new));
+        Awaitility.await("the API server is ready")
+                .atMost(PATIENCE)
+                .ignoreExceptionsInstanceOf(KubernetesClientException.class)
+                .until(() -> "ok".equals(client.raw("/readyz")));
+    }
+
+    /** Writes a kubeconfig for the user {@code restricted}, who has no permissions until a test grants them. */
+    Path restrictedKubeconfig() throws IOException {
+        return Files.writeString(
+                directory.resolve("restricted-kubeconfig"),
+                Files.readString(kubeconfig).replace(TOKEN, RESTRICTED_TOKEN));
     }
 
     KubernetesClient client() {

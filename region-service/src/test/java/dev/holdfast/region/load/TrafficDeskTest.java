@@ -24,10 +24,10 @@ class TrafficDeskTest {
 
     private final Map<String, GatewayTrafficView> told = new HashMap<>();
     private long seconds;
-    private final TrafficDesk desk = new TrafficDesk(
-            Map.of("one", gateway("one"), "two", gateway("two"), "global", gateway("global")),
-            Runnable::run,
-            () -> seconds * 1_000_000_000);
+    private Map<String, RegionTrafficApi> gateways =
+            Map.of("one", gateway("one"), "two", gateway("two"), "global", gateway("global"));
+    private final TrafficDesk desk =
+            new TrafficDesk(() -> gateways, true, Runnable::run, () -> seconds * 1_000_000_000);
 
     private RegionTrafficApi gateway(String name) {
         return () -> Optional.ofNullable(told.get(name))
@@ -114,5 +114,32 @@ class TrafficDeskTest {
         pass(1);
         assertThat(desk.traffic().of(SHOP, EU).perSecond()).isLessThan(3);
         assertThat(desk.traffic().seenGlobally()).isEmpty();
+    }
+
+    @Test
+    void trafficIsUnknownUntilAGatewayIsDiscovered() {
+        gateways = Map.of();
+        pass(1);
+        assertThat(desk.traffic().told()).isEqualTo(Traffic.Told.TOO_FEW);
+    }
+
+    @Test
+    void followsAGatewayReplacementWithoutUnderestimatingTraffic() {
+        gateways = Map.of("one", gateway("one"));
+        tell("one", 0, 0);
+        pass(0);
+        tell("one", 100, 0);
+        pass(1);
+
+        gateways = Map.of("two", gateway("two"));
+        pass(1);
+        assertThat(desk.traffic().told()).isEqualTo(Traffic.Told.TOO_FEW);
+        tell("two", 0, 0);
+        pass(1);
+        pass(1);
+        assertThat(desk.traffic().told()).isEqualTo(Traffic.Told.ALL);
+        assertThat(desk.traffic().of(SHOP, EU).perSecond()).isCloseTo(100, within(0.01));
+        pass(10);
+        assertThat(desk.traffic().of(SHOP, EU).perSecond()).isZero();
     }
 }

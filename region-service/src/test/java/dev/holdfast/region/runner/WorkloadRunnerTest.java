@@ -68,7 +68,7 @@ class WorkloadRunnerTest {
     private WorkloadRunner runner = replica();
 
     private WorkloadRunner replica() {
-        return replica(new GatewayDesk(Map.of("gateway", gateway()), Runnable::run));
+        return replica(new GatewayDesk(() -> Map.of("gateway", gateway()), Runnable::run));
     }
 
     private WorkloadRunner replica(GatewayDesk gateways) {
@@ -251,7 +251,7 @@ class WorkloadRunnerTest {
 
     @Test
     void whoHasLostTheLeadForgetsWhatGatewaysHaveSaid() {
-        GatewayDesk gateways = new GatewayDesk(Map.of("gateway", gateway()), Runnable::run);
+        GatewayDesk gateways = new GatewayDesk(() -> Map.of("gateway", gateway()), Runnable::run);
         WorkloadRunner first = replica(gateways);
         runner = first;
         deploy(1);

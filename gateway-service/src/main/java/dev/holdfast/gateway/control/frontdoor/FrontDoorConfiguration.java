@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.control.frontdoor;
 
-import dev.holdfast.api.ServiceAddresses;
+import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.gateway.control.ControlPlaneClosing;
 import java.util.Arrays;
 import java.util.List;
@@ -15,13 +15,13 @@ import reactor.core.publisher.Mono;
 
 /** The routes of the front door, one for each service. They never change while the process runs. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({ServiceAddresses.class, FrontDoorSettings.class})
+@EnableConfigurationProperties(FrontDoorSettings.class)
 public class FrontDoorConfiguration {
 
     @Bean
-    RouteLocator frontDoor(ServiceAddresses addresses, FrontDoorSettings settings, ControlPlaneClosing closing) {
+    RouteLocator frontDoor(ServiceDirectory services, FrontDoorSettings settings, ControlPlaneClosing closing) {
         List<Route> routes = Arrays.stream(Upstream.values())
-                .map(upstream -> route(upstream, addresses, settings, closing.signal()))
+                .map(upstream -> route(upstream, services, settings, closing.signal()))
                 .toList();
         return () -> Flux.fromIterable(routes);
     }
@@ -33,8 +33,9 @@ public class FrontDoorConfiguration {
     }
 
     private static Route route(
-            Upstream upstream, ServiceAddresses addresses, FrontDoorSettings settings, Mono<Void> closing) {
-        Replicas replicas = new Replicas(upstream.addresses(addresses), settings.avoidFailedFor(), System::nanoTime);
+            Upstream upstream, ServiceDirectory services, FrontDoorSettings settings, Mono<Void> closing) {
+        Replicas replicas =
+                new Replicas(services.addresses(upstream.serviceId()), settings.avoidFailedFor(), System::nanoTime);
         // The address is only a name here: the replica filter puts a real one in its place.
         return Route.async()
                 .id(upstream.service())

@@ -57,7 +57,7 @@ final class ReplicaFilter implements GatewayFilter, Ordered {
         if (order.isEmpty()) {
             return Mono.error(new ProblemException(
                     ProblemCode.SERVICE_UNAVAILABLE,
-                    "This gateway was given no address of " + upstream.service() + "."));
+                    "No replica of " + upstream.service() + " is configured or ready."));
         }
         return ask(order, exchange, chain);
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.control.frontdoor;
 
 import dev.holdfast.api.ServiceAddresses;
+import dev.holdfast.discovery.ServiceId;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,14 @@ public enum Upstream {
             case REGION -> all.region();
             case HEALTH -> all.health();
             case FAILOVER -> all.failover();
+        };
+    }
+
+    ServiceId serviceId() {
+        return switch (this) {
+            case REGION -> ServiceId.REGION;
+            case HEALTH -> ServiceId.HEALTH;
+            case FAILOVER -> ServiceId.FAILOVER;
         };
     }
 

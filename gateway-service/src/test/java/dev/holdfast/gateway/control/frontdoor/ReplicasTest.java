@@ -15,7 +15,8 @@ class ReplicasTest {
     private static final URI C = URI.create("http://c");
 
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
-    private final Replicas replicas = new Replicas(List.of(A, B, C), Duration.ofSeconds(5), nanos::get);
+    private List<URI> addresses = List.of(A, B, C);
+    private final Replicas replicas = new Replicas(() -> addresses, Duration.ofSeconds(5), nanos::get);
 
     @Test
     void takesTurns() {
@@ -42,5 +43,14 @@ class ReplicasTest {
         replicas.failed(B);
         nanos.addAndGet(Duration.ofSeconds(5).toNanos());
         assertThat(replicas.inOrder()).containsExactly(B, C, A);
+    }
+
+    @Test
+    void followsAddressChangesAndForgetsFailuresOfRemovedReplicas() {
+        replicas.failed(A);
+        addresses = List.of(B);
+        assertThat(replicas.inOrder()).containsExactly(B);
+        addresses = List.of(A, B);
+        assertThat(replicas.inOrder()).containsExactly(A, B);
     }
 }

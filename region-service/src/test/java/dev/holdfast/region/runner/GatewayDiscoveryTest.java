@@ -1,0 +1,43 @@
+package dev.holdfast.region.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.GatewayTrafficApi;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.client.ResourceAccessException;
+
+class GatewayDiscoveryTest {
+
+    private static final ClusterId SHOP = new ClusterId("shop");
+    private static final NodeId NODE = new NodeId("shop-1");
+
+    private final Map<String, GatewayTrafficApi> gateways = new HashMap<>();
+    private final GatewayDesk poller = new GatewayDesk(() -> gateways, Runnable::run);
+
+    private Set<NodeId> drained() {
+        poller.ask(List.of(SHOP));
+        return poller.drained(SHOP, List.of(NODE));
+    }
+
+    @Test
+    void nothingIsDrainedWhileNoGatewayIsKnown() {
+        assertThat(drained()).isEmpty();
+    }
+
+    @Test
+    void waitsForAnUnreachableGatewayUntilItIsRemoved() {
+        gateways.put("idle", _ -> List.of());
+        gateways.put("terminating", _ -> {
+            throw new ResourceAccessException("Connection refused");
+        });
+        assertThat(drained()).isEmpty();
+        gateways.remove("terminating");
+        assertThat(drained()).containsExactly(NODE);
+    }
+}
