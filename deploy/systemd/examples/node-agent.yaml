@@ -1,0 +1,24 @@
+# /etc/holdfast/node-agent.yaml. Each ${lowercase-name} is a credential of the unit.
+spring:
+  config:
+    import: configtree:${CREDENTIALS_DIRECTORY}/
+holdfast:
+  access:
+    tokens:
+      - {name: read, sha256: "${read-token-sha256}", scopes: [read]}
+      - {name: service, sha256: "${service-token-sha256}", scopes: [service]}
+  agent:
+    cluster: db
+    # Change on each host.
+    node: db-1
+    state-directory: ${STATE_DIRECTORY}
+    postgres:
+      # From postgresql.env.
+      programs: ${PGBIN}
+      data-directory: ${PGDATA}
+      # Remove if postgresql.conf is in the data directory.
+      configuration-directory: /etc/postgresql/15/main
+      port: 5432
+      password: ${postgres-password}
+      # Must include all database hosts. Use CIDR ranges if they are in different subnets.
+      replication-networks: [samenet]
