@@ -25,6 +25,8 @@ final class SpringCloudDefaults implements EnvironmentPostProcessor, Ordered {
             Map.entry(CONFIG + "read-type", "single"),
             Map.entry(CONFIG + "include-profile-specific-sources", "false"),
             Map.entry("spring.cloud.kubernetes.secrets.enabled", "false"),
+            // Logs a stack trace for every retry during an outage. The informers' exception handlers log one line.
+            Map.entry("logging.level.io.fabric8.kubernetes.client.informers.impl.cache.Reflector", "error"),
             // Spring Cloud Commons otherwise waits up to a second for a reverse DNS lookup that Holdfast does not use.
             Map.entry("spring.cloud.inetutils.timeout-seconds", "0"));
 
