@@ -13,7 +13,8 @@ and the total proportional set size (PSS) of its processes. Uncommitted changes 
   --baseline COMMIT  the commit to compare with; default f399b9d7
   --current-only     measure HEAD only and print no ratios
   --no-warm-up       skip the builds that fill the Maven cache, if both commits were built here before
-  --seconds N        how long each start runs after "ready:" before memory is measured and it is stopped; default 30
+  --seconds N        how long each start runs after "ready:" and after its last background cache dump, before
+                     memory is measured and it is stopped; default 15
   --folder DIR       where to keep the logs; default benchmarks/target/startup
 EOF
 }
@@ -24,10 +25,10 @@ fail() {
 }
 
 home=$(cd "$(dirname "$0")/.." && pwd -P)
-declare -A commit=([current]=HEAD [baseline]=f399b9d7) seconds memory
+declare -A commit=([current]=HEAD [baseline]=f399b9d7) seconds memory peak
 sides=(current baseline)
 warm_up=yes
-run_seconds=30
+run_seconds=15
 start_timeout=1800
 logs=$home/benchmarks/target/startup
 while (($#)); do
@@ -102,10 +103,19 @@ measure() {
     sleep 0.2
   done
   seconds[$run]=$(awk "BEGIN { printf \"%.1f\", $EPOCHREALTIME - $started }")
-  sleep "$run_seconds"
-  memory[$run]=$(total_pss "$work/$1")
+  local ready=$SECONDS end=$((SECONDS + run_seconds))
+  while :; do
+    memory[$run]=$(total_pss "$work/$1")
+    ((${memory[$run]} <= ${peak[$1]:=0})) || peak[$1]=${memory[$run]}
+    if grep -q -e '-archive"' "$work/$1/.holdfast/processes.json"; then
+      end=$((SECONDS + run_seconds))
+    fi
+    ((SECONDS < end)) || break
+    sleep 2
+    kill -0 "$launcher" 2>/dev/null || fail "the quickstart exited after it was ready; see $log"
+  done
+  echo "$run: ready in ${seconds[$run]} s, PSS ${memory[$run]} MiB after another $((SECONDS - ready)) s"
   stop
-  echo "$run: ready in ${seconds[$run]} s, PSS ${memory[$run]} MiB"
 }
 
 ratio() {
@@ -130,7 +140,7 @@ printf '\n| Commit | First start | Restart | PSS (larger of both starts) |\n|---
 for side in "${sides[@]}"; do
   echo "| ${commit[$side]} ($side) | ${seconds[$side-first]} s | ${seconds[$side-restart]} s | ${memory[$side]} MiB |"
   result+=("${side}_first_start_s=${seconds[$side-first]}" "${side}_restart_s=${seconds[$side-restart]}")
-  result+=("${side}_memory_mib=${memory[$side]}")
+  result+=("${side}_memory_mib=${memory[$side]}" "${side}_peak_memory_mib=${peak[$side]}")
 done
-printf '\n%s cores, %s; each start ran for %s s after "ready:"\n' "$(nproc)" "$(uname -sm)" "$run_seconds"
+printf '\n%s cores, %s\n' "$(nproc)" "$(uname -sm)"
 echo "${result[*]}"

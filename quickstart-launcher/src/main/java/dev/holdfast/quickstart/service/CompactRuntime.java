@@ -162,12 +162,15 @@ public final class CompactRuntime {
             command.add(Jvm.program());
             command.addAll(Jvm.COMMON_OPTIONS);
             command.addAll(JVM_OPTIONS);
-            // JDK 25 dumps with the interpreter alone by default, which takes several times as long.
+            // JDK 25 dumps with the interpreter alone by default, which takes twice as long.
             command.add("-Xmixed");
+            command.add("-XX:+AOTClassLinking");
             command.addAll(List.of("-Xshare:dump", "-Xmx256m", "-Xmn16m", "-XX:SharedClassListFile=" + classList));
             command.addAll(List.of("-XX:SharedArchiveFile=" + draft, "-cp", classPath(program)));
             String name = program + "-archive";
-            supervisor.runToEnd(ProcessDefinition.passing(name, command, Map.of(), data.log(name)), DUMP_TIMEOUT);
+            // A dumping JVM does not exit on SIGTERM.
+            ProcessDefinition dump = new ProcessDefinition(name, ProcessDefinition.NO_PORT, command, Map.of(), data.log(name), () -> true, false, "KILL", Duration.ofSeconds(5));
+            supervisor.runToEnd(dump, DUMP_TIMEOUT);
             Files.move(data.file(draft), data.file(path(program + ".jsa")), StandardCopyOption.ATOMIC_MOVE);
         }
     }
