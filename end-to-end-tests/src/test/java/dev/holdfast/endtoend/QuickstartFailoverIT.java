@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
@@ -45,7 +44,10 @@ class QuickstartFailoverIT {
 
             await("node-1 is unhealthy")
                     .atMost(TIMEOUT)
-                    .until(() -> control.get("/api/v1/nodes/node-1").path("health").asString().equals("UNHEALTHY"));
+                    .until(() -> control.get("/api/v1/nodes/node-1")
+                            .path("health")
+                            .asString()
+                            .equals("UNHEALTHY"));
             awaitResponses(load, "node-2");
             assertThat(load.stop().errors()).isEmpty();
         } finally {
@@ -88,7 +90,9 @@ class QuickstartFailoverIT {
 
     private static void awaitResponses(OpenLoopLoad load, String node) {
         Instant from = Instant.now();
-        await(node + " serves requests").atMost(TIMEOUT).until(() -> load.soFar().servedBy(node, from, Instant.MAX) >= 200);
+        await(node + " serves requests")
+                .atMost(TIMEOUT)
+                .until(() -> load.soFar().servedBy(node, from, Instant.MAX) >= 200);
     }
 
     private static void awaitWrites(LedgerTraffic traffic) {

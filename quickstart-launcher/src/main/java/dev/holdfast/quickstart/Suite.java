@@ -88,7 +88,12 @@ final class Suite {
     /** The jars that the build makes and the quickstart runs. */
     static List<Path> jars(Path home) {
         return Stream.of(
-                        Services.REGION, Services.HEALTH, Services.FAILOVER, Services.GATEWAY, Services.AGENT, Services.LAUNCHER)
+                        Services.REGION,
+                        Services.HEALTH,
+                        Services.FAILOVER,
+                        Services.GATEWAY,
+                        Services.AGENT,
+                        Services.LAUNCHER)
                 .map(module -> Services.jar(home, module))
                 .toList();
     }

@@ -20,7 +20,9 @@ public final class Digest {
     public static String ofEntries(Path file) throws IOException {
         CRC32 contents = new CRC32();
         try (ZipFile jar = new ZipFile(file.toFile())) {
-            jar.stream().forEach(entry -> contents.update((entry.getName() + entry.getCrc() + entry.getSize()).getBytes(UTF_8)));
+            jar.stream()
+                    .forEach(entry ->
+                            contents.update((entry.getName() + entry.getCrc() + entry.getSize()).getBytes(UTF_8)));
         }
         return Long.toHexString(contents.getValue());
     }

@@ -58,7 +58,8 @@ public final class SampleNodes {
      *
      * @param jar the quickstart's own, in which {@link SampleNode} is
      */
-    public static List<ProcessDefinition> processes(int count, Path jar, DataDirectory data, Ports ports, HttpClient client) {
+    public static List<ProcessDefinition> processes(
+            int count, Path jar, DataDirectory data, Ports ports, HttpClient client) {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
             String name = name(number);

@@ -1,10 +1,8 @@
 package dev.holdfast.quickstart.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.holdfast.quickstart.data.DataDirectory;
-import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.data.Digest;
+import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.Supervisor;
@@ -25,10 +23,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * The services as they start fastest: each jar taken apart, and beside it what a JVM had loaded and linked of it after a

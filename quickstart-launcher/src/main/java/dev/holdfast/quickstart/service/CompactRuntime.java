@@ -169,7 +169,16 @@ public final class CompactRuntime {
             command.addAll(List.of("-XX:SharedArchiveFile=" + draft, "-cp", classPath(program)));
             String name = program + "-archive";
             // A dumping JVM does not exit on SIGTERM.
-            ProcessDefinition dump = new ProcessDefinition(name, ProcessDefinition.NO_PORT, command, Map.of(), data.log(name), () -> true, false, "KILL", Duration.ofSeconds(5));
+            ProcessDefinition dump = new ProcessDefinition(
+                    name,
+                    ProcessDefinition.NO_PORT,
+                    command,
+                    Map.of(),
+                    data.log(name),
+                    () -> true,
+                    false,
+                    "KILL",
+                    Duration.ofSeconds(5));
             supervisor.runToEnd(dump, DUMP_TIMEOUT);
             Files.move(data.file(draft), data.file(path(program + ".jsa")), StandardCopyOption.ATOMIC_MOVE);
         }

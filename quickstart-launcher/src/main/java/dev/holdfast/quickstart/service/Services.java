@@ -147,7 +147,11 @@ public final class Services {
     public List<ProcessDefinition> compactProcesses(CompactRuntime runtime) throws IOException {
         List<Launch> launches = launches();
         List<ProcessDefinition> processes = new ArrayList<>();
-        processes.add(combined(launches.stream().filter(launch -> !launch.service().equals(AGENT)).toList(), runtime));
+        processes.add(combined(
+                launches.stream()
+                        .filter(launch -> !launch.service().equals(AGENT))
+                        .toList(),
+                runtime));
         for (Launch launch : launches) {
             if (launch.service().equals(AGENT)) {
                 processes.add(definition(launch, runtime.agentCommand()));

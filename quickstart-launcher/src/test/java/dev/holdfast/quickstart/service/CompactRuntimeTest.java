@@ -34,21 +34,30 @@ class CompactRuntimeTest {
     @Test
     void usesAnArchiveUntilTheBuildChanges(@TempDir Path home) throws IOException {
         try (DataDirectory data = buildAll(home)) {
-            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand()).doesNotContain(USE_ARCHIVE);
+            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand())
+                    .doesNotContain(USE_ARCHIVE);
             Files.createFile(data.file("runtime/services.jsa"));
-            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand()).contains(USE_ARCHIVE);
-            assertThat(CompactRuntime.prepare(home, data, false).combinedCommand()).doesNotContain(USE_ARCHIVE);
+            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand())
+                    .contains(USE_ARCHIVE);
+            assertThat(CompactRuntime.prepare(home, data, false).combinedCommand())
+                    .doesNotContain(USE_ARCHIVE);
 
             build(home, Services.HEALTH, "Upgraded");
 
-            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand()).doesNotContain(USE_ARCHIVE);
+            assertThat(CompactRuntime.prepare(home, data, true).combinedCommand())
+                    .doesNotContain(USE_ARCHIVE);
             assertThat(data.file("runtime/Upgraded.jar")).exists();
         }
     }
 
     private static DataDirectory buildAll(Path home) throws IOException {
         for (String module : List.of(
-                Services.GATEWAY, Services.REGION, Services.HEALTH, Services.FAILOVER, Services.AGENT, Services.LAUNCHER)) {
+                Services.GATEWAY,
+                Services.REGION,
+                Services.HEALTH,
+                Services.FAILOVER,
+                Services.AGENT,
+                Services.LAUNCHER)) {
             build(home, module, "Shared");
         }
         return DataDirectory.open(home.resolve("data"));
