@@ -95,6 +95,30 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>openapi</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/dev/holdfast/gateway/control/openapi</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../docs</directory>
+                  <includes>
+                    <include>openapi.yaml</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The service's own jar can't be a dependency, for Spring Boot moves its classes; benchmarks measures this part of it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

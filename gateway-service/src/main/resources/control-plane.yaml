@@ -26,13 +26,15 @@ server:
     # Of a connection on which no request is under way.
     idle-timeout: 75s
 springdoc:
+  # Otherwise records with the same simple name silently share one schema.
+  use-fqn: true
+  default-produces-media-type: application/json
   api-docs:
-    # /v3/api-docs is the merged document of all services.
+    # /v3/api-docs is docs/openapi.yaml, which covers all services.
     path: /v3/api-docs/gateway-service
   swagger-ui:
     path: /swagger-ui.html
     url: /v3/api-docs
     disable-swagger-default-url: true
     persist-authorization: false
-    operations-sorter: alpha
-    tags-sorter: alpha
+    default-models-expand-depth: 0

@@ -87,5 +87,7 @@ logging:
     # Says again, as a warning, what the exception says.
     org.hibernate.orm.jdbc.error: "off"
 springdoc:
+  # Otherwise records with the same simple name silently share one schema.
+  use-fqn: true
   override-with-generic-response: false
   default-produces-media-type: application/json

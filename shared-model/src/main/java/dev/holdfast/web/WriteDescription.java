@@ -30,20 +30,18 @@ import org.springframework.web.method.HandlerMethod;
 class WriteDescription {
 
     private static final Map<String, String> PROBLEMS_OF_ALL = Map.of(
-            "400", "The request can't be understood; errors names the parameter, header or field",
+            "400", "Malformed request; `errors` identifies the parameter, header or field",
             "401", "No valid bearer token",
-            "403", "The token's scopes don't allow this",
-            "404", "There is none of that name",
-            "503", "The cluster-state store can't be reached");
+            "403", "The token lacks the required scope",
+            "404", "Resource not found",
+            "503", "The store or a required service is unavailable");
 
     private static final Map<String, String> PROBLEMS_OF_WRITES = Map.of(
-            "409", "In conflict with what else is declared",
-            "412", "It has changed since the version that If-Match names, or exists although If-None-Match: * was sent",
-            "413", "The document has more than 1 MiB",
-            "415", "The media type is not taken here",
-            "422",
-                    "The document breaks a rule (errors names every field), or the Idempotency-Key was used for another"
-                            + " request");
+            "409", "Conflict with the current state",
+            "412", "The If-Match or If-None-Match precondition failed",
+            "413", "The request body exceeds 1 MiB",
+            "415", "Unsupported media type",
+            "422", "Validation failed (see `errors`), or the Idempotency-Key was used for another request");
 
     static {
         SpringDocUtils.getConfig().addRequestWrapperToIgnore(WriteRequest.class);
@@ -70,20 +68,21 @@ class WriteDescription {
             operation
                     .addParametersItem(new HeaderParameter()
                             .name(HttpHeaders.IF_MATCH)
-                            .schema(new StringSchema().example("\"42\""))
-                            .description("The ETag of the version that the change is based on"))
+                            .schema(new StringSchema())
+                            .description("Applies the change only if this ETag, including its quotes, is current."))
                     .addParametersItem(new HeaderParameter()
                             .name(HttpHeaders.IF_NONE_MATCH)
-                            .schema(new StringSchema().example("*"))
-                            .description("* to create only"))
+                            .schema(new StringSchema())
+                            .description("Set to `*` to fail if the resource already exists."))
                     .addParametersItem(new HeaderParameter()
                             .name(Idempotency.KEY_HEADER)
                             .schema(new StringSchema().minLength(1).maxLength(255))
-                            .description("Sent again with the same key, the same request has no second effect"))
+                            .description("Unique key. Repeating a request with the same key has no further effect."))
                     .addParametersItem(new QueryParameter()
                             .name("dryRun")
                             .schema(new BooleanSchema())
-                            .description("true: answer what would happen, and change nothing"));
+                            .description(
+                                    "Validates and previews the change without applying it. Defaults to `false`."));
         }
         problems.forEach(
                 (status, description) -> operation.getResponses().computeIfAbsent(status, any -> problem(description)));
@@ -96,6 +95,8 @@ class WriteDescription {
                 .content(new Content()
                         .addMediaType(
                                 Problem.MEDIA_TYPE,
-                                new MediaType().schema(new Schema<>().$ref("#/components/schemas/Problem"))));
+                                new MediaType()
+                                        .schema(new Schema<>()
+                                                .$ref("#/components/schemas/" + Problem.class.getName()))));
     }
 }

@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows operations, and takes an operator's word on them. */
 @RestController
 @RequestMapping(path = "/api/v1/operations", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Operations", description = "Work on nodes and clusters that takes longer than a request")
+@Tag(name = "Operations")
 class OperationsController {
 
     private final ClusterStateStore store;
@@ -51,12 +51,15 @@ class OperationsController {
     }
 
     @GetMapping
-    @Operation(summary = "List operations, the last changed first")
+    @Operation(
+            operationId = "listOperations",
+            summary = "List operations",
+            description = "Returns the most recently changed first.")
     Page<OperationView> operations(
             @RequestParam Optional<ClusterId> cluster,
             @RequestParam Optional<OperationState> state,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
-            @Parameter(description = "The page's next, to go on from there") @RequestParam Optional<String> after) {
+            @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
         Optional<Revision> before = after.map(OperationsController::revision);
         List<OperationView> found = store.read(view -> view.operations(cluster, state, before, limit + 1)).stream()
                 .map(OperationView::of)
@@ -69,7 +72,7 @@ class OperationsController {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Show an operation with its steps")
+    @Operation(operationId = "getOperation", summary = "Get an operation")
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<OperationView> operation(@PathVariable OperationId id) {
         dev.holdfast.model.operation.Operation operation = store.read(view -> desk.require(view, id));
@@ -77,10 +80,9 @@ class OperationsController {
     }
 
     @PostMapping("/{id}/cancel")
-    @Operation(
-            summary = "End an operation early, safely",
-            description = "No further node is touched. A node that is being drained is enabled again; one that is being"
-                    + " restarted is brought back first.")
+    @Operation(operationId = "cancelOperation", summary = "Cancel an operation", description = """
+            A draining node is enabled again, and a restarting node is returned to service first. No further nodes \
+            are changed.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> cancel(@PathVariable OperationId id, WriteRequest request) {
         return tell(request, "", id, new Trigger.Cancel(Caller.current().name()));
@@ -88,10 +90,9 @@ class OperationsController {
 
     @PostMapping("/{id}/confirm")
     @Operation(
-            summary = "Confirm that what an operation waits for has been done",
-            description =
-                    "A rolling restart of a cluster without a restart hook waits for this after each node. Name the node"
-                            + " so that a repeated confirmation can't be taken for the next one's.")
+            operationId = "confirmManualRestart",
+            summary = "Confirm a manual restart",
+            description = "A rolling restart without a restart hook waits for this after each node.")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> confirm(
             @PathVariable OperationId id,

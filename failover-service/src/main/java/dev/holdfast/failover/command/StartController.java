@@ -35,14 +35,14 @@ import org.springframework.web.bind.annotation.RestController;
 /** Starts operations on nodes and clusters. */
 @RestController
 @RequestMapping(path = "/api/v1", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Operations", description = "Work on nodes and clusters that takes longer than a request")
+@Tag(name = "Operations")
 @ApiResponse(
         responseCode = "202",
-        description = "Started; Location names the operation",
+        description = "Started; poll the URL in Location for progress",
         content = @Content(schema = @Schema(implementation = OperationView.class)))
 @ApiResponse(
         responseCode = "200",
-        description = "With dryRun: what would be done",
+        description = "Dry run: the planned steps",
         content = @Content(schema = @Schema(implementation = OperationPlanView.class)))
 @ApiResponse(
         responseCode = "409",
@@ -60,12 +60,14 @@ class StartController {
     }
 
     @PostMapping("/nodes/{id}/drain")
-    @Operation(
-            summary = "Give a node no new requests and let the ones it has end",
-            description = "Goes on after the timeout even if requests are left, and says how many were cut.")
+    @Operation(operationId = "drainNode", summary = "Drain a node", description = """
+            Stops new requests and waits for in-flight requests. On timeout, completes and reports how many \
+            remained.""")
     ResponseEntity<?> drain(
             @PathVariable NodeId id,
-            @Parameter(description = "Although no other node takes traffic; needs the scope admin and a reason")
+            @Parameter(
+                            description =
+                                    "Proceeds even for the last serving node. Requires the `admin` scope and a reason.")
                     @RequestParam(defaultValue = "false")
                     boolean force,
             @Valid @RequestBody(required = false) @Nullable NodeOperationRequest body,
@@ -74,10 +76,15 @@ class StartController {
     }
 
     @PostMapping("/nodes/{id}/maintenance")
-    @Operation(summary = "Drain a node and take it out of service")
+    @Operation(
+            operationId = "startNodeMaintenance",
+            summary = "Start node maintenance",
+            description = "Drains the node and takes it out of service.")
     ResponseEntity<?> maintenance(
             @PathVariable NodeId id,
-            @Parameter(description = "Although no other node takes traffic; needs the scope admin and a reason")
+            @Parameter(
+                            description =
+                                    "Proceeds even for the last serving node. Requires the `admin` scope and a reason.")
                     @RequestParam(defaultValue = "false")
                     boolean force,
             @Valid @RequestBody(required = false) @Nullable NodeOperationRequest body,
@@ -86,7 +93,10 @@ class StartController {
     }
 
     @PostMapping("/nodes/{id}/enable")
-    @Operation(summary = "Bring a node back into service and wait until it takes traffic")
+    @Operation(
+            operationId = "enableNode",
+            summary = "Enable a node",
+            description = "The operation completes when the node receives traffic.")
     ResponseEntity<?> enable(
             @PathVariable NodeId id,
             @Valid @RequestBody(required = false) @Nullable NodeOperationRequest body,
@@ -95,14 +105,12 @@ class StartController {
     }
 
     @PostMapping("/nodes/{id}/restart")
-    @Operation(
-            summary = "Restart the server of a PostgreSQL node",
-            description =
-                    "Waits until the cluster can spare it, restarts it once, and waits until it replicates again. A"
-                            + " primary hands its role over first, unless it is to be restarted in its place.")
+    @Operation(operationId = "restartDatabaseNode", summary = "Restart a database node", description = """
+            Waits until the cluster can tolerate it, restarts PostgreSQL and waits for replication. By default, a \
+            primary switches over first.""")
     ResponseEntity<?> restart(
             @PathVariable NodeId id,
-            @Parameter(description = "Although writes wait meanwhile; needs the scope admin and a reason")
+            @Parameter(description = "Proceeds even if writes will block. Requires the `admin` scope and a reason.")
                     @RequestParam(defaultValue = "false")
                     boolean force,
             @Valid @RequestBody(required = false) @Nullable ServerRestartRequest body,
@@ -124,16 +132,13 @@ class StartController {
     }
 
     @PostMapping("/clusters/{id}/rolling-restart")
-    @Operation(
-            summary = "Restart the nodes of a cluster, a few at a time",
-            description =
-                    "Drains each node, has it restarted by the cluster's hook (or waits for an operator who does so and"
-                            + " confirms), checks it, and brings it back before the next one leaves. Stops at the first node that"
-                            + " doesn't come back. In a PostgreSQL cluster, the agents restart the servers: standbys first, each"
-                            + " until it replicates again, and the primary last, after a switchover or in its place.")
+    @Operation(operationId = "startRollingRestart", summary = "Start a rolling restart", description = """
+            Drains, restarts, checks and enables the nodes in turn, and stops at the first that does not recover. \
+            Without a restart hook, an operator restarts and confirms each node. PostgreSQL clusters restart \
+            standbys first and the primary last.""")
     ResponseEntity<?> rollingRestart(
             @PathVariable ClusterId id,
-            @Parameter(description = "Although too few nodes take traffic; needs the scope admin and a reason")
+            @Parameter(description = "Proceeds with too few serving nodes. Requires the `admin` scope and a reason.")
                     @RequestParam(defaultValue = "false")
                     boolean force,
             @Valid @RequestBody(required = false) @Nullable RollingRestartRequest body,

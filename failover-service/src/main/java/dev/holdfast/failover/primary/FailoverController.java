@@ -26,18 +26,18 @@ import org.springframework.web.bind.annotation.RestController;
 /** Takes orders to replace the primary of a cluster, and to let it be. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Failover", description = "Who is primary of a cluster, and how it is replaced")
+@Tag(name = "Failover")
 @ApiResponse(
         responseCode = "202",
-        description = "Taken; Location names the primary, and how it goes on",
+        description = "Accepted; poll the URL in Location for progress",
         content = @Content(schema = @Schema(implementation = PrimaryView.class)))
 @ApiResponse(
         responseCode = "200",
-        description = "With dryRun: the primary as it would be",
+        description = "Dry run: the resulting primary state",
         content = @Content(schema = @Schema(implementation = PrimaryView.class)))
 @ApiResponse(
         responseCode = "409",
-        description = "failover-refused: refusal has the reason's code, detail tells it",
+        description = "Rejected with `failover-refused`; see `refusal` and `detail`",
         content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
 class FailoverController {
 
@@ -50,11 +50,9 @@ class FailoverController {
     }
 
     @PostMapping("/failover")
-    @Operation(
-            summary = "Replace the primary, whatever its health",
-            description =
-                    "Nothing acknowledged is lost: the old primary is fenced by its standbys first, and without proof"
-                            + " nothing is promoted, unless allowDataLoss is given with a reason.")
+    @Operation(operationId = "startFailover", summary = "Start a failover", description = """
+            Fences and replaces the primary regardless of its health. In quorum durability, promotion requires \
+            proof that no acknowledged write is lost, unless `allowDataLoss` is set.""")
     ResponseEntity<?> failover(
             @PathVariable ClusterId id,
             @Valid @RequestBody(required = false) @Nullable FailoverRequest body,
@@ -79,11 +77,9 @@ class FailoverController {
     }
 
     @PostMapping("/switchover")
-    @Operation(
-            summary = "Hand the primary's role over with nothing lost and the least interruption",
-            description =
-                    "The primary is stopped in good order, a standby takes up all of its log and is promoted. With at, this"
-                            + " begins then, if it is possible within a minute and nothing is paused.")
+    @Operation(operationId = "startSwitchover", summary = "Start a switchover", description = """
+            Shuts the primary down cleanly and promotes a standby that has all of its WAL. With `at`, starts at \
+            that time if it can within a minute and failover is not paused.""")
     ResponseEntity<?> switchover(
             @PathVariable ClusterId id,
             @Valid @RequestBody(required = false) @Nullable SwitchoverRequest body,
@@ -109,17 +105,17 @@ class FailoverController {
 
     @PostMapping("/switchover/cancel")
     @Operation(
-            summary = "Take a scheduled switchover back",
-            description = "One that has begun is given up by /failover/cancel.")
+            operationId = "cancelScheduledSwitchover",
+            summary = "Cancel a scheduled switchover",
+            description = "Use `/failover/cancel` for a switchover that has started.")
     ResponseEntity<?> unschedule(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
         return answers.perform(write, id, Optional.empty(), change -> FailoverDesk.unschedule(change, id, caller));
     }
 
     @PostMapping("/failover/cancel")
-    @Operation(
-            summary = "Give the running failover or switchover up, while nothing has been promoted",
-            description = "The primary goes on, in a new epoch.")
+    @Operation(operationId = "cancelFailover", summary = "Cancel a failover", description = """
+            Cancels a running failover or switchover before promotion. The primary continues in a new epoch.""")
     ResponseEntity<?> cancel(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
         return ask(
@@ -130,11 +126,9 @@ class FailoverController {
     }
 
     @PostMapping("/failover/acknowledge")
-    @Operation(
-            summary = "Let automatic failovers go on after there were many, or after the store was restored",
-            description =
-                    "Says that an operator has looked into it. With a store that knows less than the agents, the present primary"
-                            + " is taken as it is, and it is the operator's word that no other control plane keeps the cluster.")
+    @Operation(operationId = "acknowledgeFailovers", summary = "Acknowledge failovers", description = """
+            Enables automatic failover again after flapping or a restore of the store. After a restore, this \
+            adopts the current primary; first make sure that no other control plane manages the cluster.""")
     ResponseEntity<?> acknowledge(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
         return ask(
@@ -147,8 +141,9 @@ class FailoverController {
 
     @PostMapping("/failover/pause")
     @Operation(
-            summary = "Let nothing begin by itself in this cluster until failover is resumed",
-            description = "What has begun goes on, and operators can still replace the primary.")
+            operationId = "pauseAutomaticFailover",
+            summary = "Pause automatic failover",
+            description = "Running and manual failovers are not affected.")
     ResponseEntity<?> pause(@PathVariable ClusterId id, @Valid @RequestBody PauseRequest body, WriteRequest write) {
         String caller = Caller.current().name();
         return answers.perform(
@@ -156,7 +151,7 @@ class FailoverController {
     }
 
     @PostMapping("/failover/resume")
-    @Operation(summary = "Let failovers of this cluster begin by themselves again")
+    @Operation(operationId = "resumeAutomaticFailover", summary = "Resume automatic failover")
     ResponseEntity<?> resume(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
         return answers.perform(write, id, Optional.empty(), change -> FailoverDesk.resume(change, id, caller));

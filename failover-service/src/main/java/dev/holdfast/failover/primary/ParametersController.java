@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows how declared parameters have come to the servers. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Failover", description = "Who is primary of a cluster, and how it is replaced")
+@Tag(name = "PostgreSQL")
 class ParametersController {
 
     private final ClusterStateStore store;
@@ -36,8 +36,9 @@ class ParametersController {
 
     @GetMapping("/parameters")
     @Operation(
-            summary = "Which parameters of PostgreSQL are declared, and which servers have them",
-            description = "Asks every agent; changes nothing. Parameters are declared with the cluster.")
+            operationId = "getParameterStatus",
+            summary = "Get parameter status",
+            description = "Compares the declared PostgreSQL parameters with those on each server.")
     ParametersView parameters(@PathVariable ClusterId id) {
         AgentSurvey.Answers answers = desk.survey(id);
         return store.read(view -> view(FailoverDesk.servers(view, id), answers));

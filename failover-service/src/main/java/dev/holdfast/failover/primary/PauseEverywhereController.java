@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Pauses automatic failover in every cluster at once. */
 @RestController
 @RequestMapping(path = "/api/v1/failovers", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Failover", description = "Who is primary of a cluster, and how it is replaced")
+@Tag(name = "Failover")
 @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = PauseView.class)))
 class PauseEverywhereController {
 
@@ -43,16 +43,15 @@ class PauseEverywhereController {
     }
 
     @GetMapping("/pause")
-    @Operation(summary = "Whether automatic failover is paused in every cluster, by whom and why")
+    @Operation(operationId = "getGlobalPause", summary = "Get the global pause")
     ResponseEntity<PauseView> pause() {
         return answer(store.read(view -> view.pauseEverywhere()));
     }
 
     @PostMapping("/pause")
-    @Operation(
-            summary = "Let nothing begin by itself in any cluster until failover is resumed",
-            description = "Also in clusters declared later. What has begun goes on, and operators can still replace a"
-                    + " primary.")
+    @Operation(operationId = "pauseFailoverGlobally", summary = "Pause failover globally", description = """
+            Disables automatic failover in all clusters, including future ones. Running and manual failovers are \
+            not affected.""")
     ResponseEntity<?> pause(@Valid @RequestBody PauseRequest body, WriteRequest write) {
         String caller = Caller.current().name();
         return perform(write, Optional.of(body), change -> {
@@ -68,8 +67,9 @@ class PauseEverywhereController {
 
     @PostMapping("/resume")
     @Operation(
-            summary = "Let failovers begin by themselves again",
-            description = "Except in clusters that are paused on their own.")
+            operationId = "resumeFailoverGlobally",
+            summary = "Resume failover globally",
+            description = "Clusters that were paused individually stay paused.")
     ResponseEntity<?> resume(WriteRequest write) {
         String caller = Caller.current().name();
         return perform(write, Optional.empty(), change -> {

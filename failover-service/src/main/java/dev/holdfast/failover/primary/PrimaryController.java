@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows the primary of a cluster, and what would be done about it. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Failover", description = "Who is primary of a cluster, and how it is replaced")
+@Tag(name = "Failover")
 class PrimaryController {
 
     private final ClusterStateStore store;
@@ -32,7 +32,7 @@ class PrimaryController {
     }
 
     @GetMapping("/primary")
-    @Operation(summary = "Show the primary of a cluster, and what is being done about it")
+    @Operation(operationId = "getPrimaryState", summary = "Get primary state")
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = PrimaryView.class)))
     ResponseEntity<PrimaryView> primary(@PathVariable ClusterId id) {
         PrimaryView primary = store.read(view -> PrimaryView.of(view, FailoverDesk.primary(view, id)));
@@ -40,15 +40,19 @@ class PrimaryController {
     }
 
     @GetMapping("/replication")
-    @Operation(summary = "How far the standbys of a PostgreSQL cluster are behind", description = "Asks every agent.")
+    @Operation(
+            operationId = "getReplicationLag",
+            summary = "Get replication lag",
+            description = "Queries every agent of a PostgreSQL cluster.")
     ReplicationView replication(@PathVariable ClusterId id) {
         return desk.replication(id);
     }
 
     @GetMapping("/explain")
     @Operation(
-            summary = "What would be done about the primary now, and why or why not",
-            description = "Asks every agent; changes nothing.")
+            operationId = "explainFailoverDecision",
+            summary = "Explain the failover decision",
+            description = "Queries every agent and shows what Holdfast would do now and why.")
     ExplanationView explain(@PathVariable ClusterId id) {
         return desk.explain(id);
     }

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Takes orders to clone standbys anew. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}/nodes/{node}", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Failover", description = "Who is primary of a cluster, and how it is replaced")
+@Tag(name = "PostgreSQL")
 class ReinitialiseController {
 
     private final FailoverDesk desk;
@@ -38,22 +38,20 @@ class ReinitialiseController {
     }
 
     @PostMapping("/reinitialise")
-    @Operation(
-            summary = "Replace a standby's data by a clone of the primary's",
-            description =
-                    "The old data are kept beside the new ones for a while. The node counts for nothing until it follows"
-                            + " again; doubtful and servicing.clones of the primary show how it stands.")
+    @Operation(operationId = "reinitializeStandby", summary = "Reinitialize a standby", description = """
+            Replaces its data with a clone of the primary and retains the old data temporarily. Follow progress in \
+            `servicing.clones` of the primary state.""")
     @ApiResponse(
             responseCode = "202",
-            description = "Taken; Location names the primary, and how it goes on",
+            description = "Accepted; poll the URL in Location for progress",
             content = @Content(schema = @Schema(implementation = PrimaryView.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "With dryRun: the primary as it would be",
+            description = "Dry run: the resulting primary state",
             content = @Content(schema = @Schema(implementation = PrimaryView.class)))
     @ApiResponse(
             responseCode = "409",
-            description = "failover-refused: refusal has the reason's code, detail tells it",
+            description = "Rejected with `failover-refused`; see `refusal` and `detail`",
             content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
     ResponseEntity<?> reinitialise(
             @PathVariable ClusterId id,

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Has servers read their configuration files anew, for those who edit them. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Failover", description = "Who is primary of a cluster, and how it is replaced")
+@Tag(name = "PostgreSQL")
 class ReloadController {
 
     /** A server reads its files in milliseconds; its agent gives up before this. */
@@ -41,11 +41,8 @@ class ReloadController {
     }
 
     @PostMapping("/reload")
-    @Operation(
-            summary = "Have PostgreSQL of every node read its configuration files anew",
-            description =
-                    "For settings in files of your own. Tells of each server what waits for a restart, and what it could"
-                            + " not take; it goes on with what it had. Repeating it does no harm.")
+    @Operation(operationId = "reloadConfigurationFiles", summary = "Reload configuration files", description = """
+            Reloads PostgreSQL on every node and reports rejected settings and those that require a restart.""")
     ResponseEntity<ReloadView> reload(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
         Function<StateChange, Addresses> told = change -> {

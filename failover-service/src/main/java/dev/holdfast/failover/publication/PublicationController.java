@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows what is published of a cluster. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Publication", description = "Where else than at the gateways a cluster's endpoints stand")
+@Tag(name = "Failover")
 class PublicationController {
 
     private final PublicationDesk desk;
@@ -23,8 +23,9 @@ class PublicationController {
 
     @GetMapping("/publication")
     @Operation(
-            summary = "What is published of a cluster's endpoints, and what should be",
-            description = "Asks every place that the cluster declares now; changes nothing.")
+            operationId = "getPublishedEndpoints",
+            summary = "Get published endpoints",
+            description = "Queries each DNS or Kubernetes target and compares it with the desired endpoints.")
     PublicationView publication(@PathVariable ClusterId id) {
         return desk.look(id);
     }

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows failovers, as far as the journal goes back. */
 @RestController
 @RequestMapping(path = "/api/v1/failovers", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Failover", description = "Who is primary of a cluster, and how it is replaced")
+@Tag(name = "Failover")
 class FailoversController {
 
     /** A failover has about eight events: some hundreds of them are looked through. */
@@ -37,13 +37,13 @@ class FailoversController {
     }
 
     @GetMapping
-    @Operation(
-            summary = "List failovers, switchovers and activations of spares, the newest first",
-            description = "The newest few hundred, as far as the journal goes back.")
+    @Operation(operationId = "listFailovers", summary = "List failovers", description = """
+            Returns up to a few hundred failovers, switchovers and spare activations from the journal, newest \
+            first.""")
     Page<FailoverReport> failovers(
             @RequestParam Optional<ClusterId> cluster,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
-            @Parameter(description = "The page's next, to go on from there") @RequestParam Optional<String> after) {
+            @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
         Optional<Revision> before = after.map(FailoversController::revision);
         List<FailoverReport> found = reports(cluster).stream()
                 .filter(report -> before.isEmpty() || before.get().isAfter(report.began()))
@@ -64,14 +64,9 @@ class FailoversController {
     }
 
     @GetMapping("/{id}")
-    @Operation(
-            summary = "The report of a failover",
-            description =
-                    "How long each phase took, how long writes were not acknowledged, and what was lost: nothing, or a"
-                            + " bound until the former primary is back, and then how many bytes and transactions."
-                            + " Also how each node stood afterwards, what the declared checks of consistency have shown,"
-                            + " and how former primaries came back. Of a spare's activation: whose place it took, and how long it"
-                            + " took to fence that node and to promote and verify the spare, where webhooks do.")
+    @Operation(operationId = "getFailoverReport", summary = "Get a failover report", description = """
+            Includes phase durations, the write outage, data loss, consistency checks and how former primaries \
+            rejoined.""")
     FailoverReport failover(@PathVariable String id) {
         return cluster(id).map(Optional::of).map(this::reports).orElse(List.of()).stream()
                 .filter(report -> report.id().equals(id))

@@ -19,6 +19,9 @@ import dev.holdfast.web.Caller;
 import dev.holdfast.web.Idempotency;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.Optional;
@@ -36,7 +39,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows the spares of a cluster, and pauses them. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}/spares", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Spares", description = "Which spares of an N+1 cluster take traffic")
+@Tag(name = "Spares")
+@ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = SparesView.class)))
 class SparesController {
 
     private final ClusterStateStore store;
@@ -49,18 +53,16 @@ class SparesController {
 
     @GetMapping
     @Operation(
-            summary = "Show the spares of an N+1 cluster, and why they take traffic or rest",
-            description =
-                    "What happened before is in the journal: SPARE_ACTIVATED, SPARE_RELEASED, SPARES_EXHAUSTED and"
-                            + " SPARES_SUFFICIENT. GET /api/v1/failovers has a report of each activation.")
+            operationId = "getSpareStatus",
+            summary = "Get spare status",
+            description = "Past activations are listed at `/api/v1/failovers`.")
     ResponseEntity<SparesView> spares(@PathVariable ClusterId id) {
         return store.<ResponseEntity<SparesView>>read(view -> answer(view, id));
     }
 
     @PostMapping("/pause")
-    @Operation(
-            summary = "Let no spare of this cluster begin or cease to take traffic until that is resumed",
-            description = "Those that take traffic go on, and where webhooks activate spares, so does what has begun.")
+    @Operation(operationId = "pauseSpareActivation", summary = "Pause spare activation", description = """
+            Stops activating and releasing spares. Active spares and activations in progress continue.""")
     ResponseEntity<?> pause(@PathVariable ClusterId id, @Valid @RequestBody PauseRequest body, WriteRequest write) {
         String caller = Caller.current().name();
         return perform(id, write, Optional.of(body), change -> {
@@ -76,7 +78,7 @@ class SparesController {
     }
 
     @PostMapping("/resume")
-    @Operation(summary = "Let spares of this cluster begin and cease to take traffic by themselves again")
+    @Operation(operationId = "resumeSpareActivation", summary = "Resume spare activation")
     ResponseEntity<?> resume(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
         return perform(id, write, Optional.empty(), change -> {

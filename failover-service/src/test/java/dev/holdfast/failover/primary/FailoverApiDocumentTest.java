@@ -2,6 +2,7 @@ package dev.holdfast.failover.primary;
 
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import dev.holdfast.api.openapi.OpenApiDocument;
 import dev.holdfast.failover.GeneratedDocument;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +19,13 @@ class FailoverApiDocumentTest extends FailoverApi {
 
     private static final GeneratedDocument DOCUMENT =
             new GeneratedDocument("failover-api.md", FailoverApiDocumentTest.class);
+
+    @Test
+    void matchesOpenApiDocument() throws Exception {
+        OpenApiDocument.assertMatches(
+                "failover-service",
+                mvc.perform(get("/v3/api-docs")).andReturn().getResponse().getContentAsString());
+    }
 
     @Test
     void theCommittedDocumentListsEveryRequest() throws Exception {

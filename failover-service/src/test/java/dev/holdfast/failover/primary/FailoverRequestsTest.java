@@ -198,7 +198,7 @@ class FailoverRequestsTest extends FailoverApi {
         }
         described.andExpect(
                 jsonPath("$.paths['/api/v1/clusters/{id}/explain'].get").exists());
-        described.andExpect(
-                jsonPath("$.components.schemas.Problem.properties.refusal").exists());
+        described.andExpect(jsonPath("$.components.schemas['dev.holdfast.api.problem.Problem'].properties.refusal")
+                .exists());
     }
 }

@@ -4,7 +4,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.openapi.OpenApiConfiguration;
 import dev.holdfast.gateway.control.access.AccessConfiguration;
 import dev.holdfast.gateway.control.frontdoor.FrontDoorConfiguration;
-import dev.holdfast.gateway.control.openapi.OpenApiMergeConfiguration;
+import dev.holdfast.gateway.control.openapi.OpenApiController;
 import dev.holdfast.gateway.control.problem.ProblemConfiguration;
 import dev.holdfast.gateway.control.status.StatusConfiguration;
 import java.time.Duration;
@@ -86,7 +86,7 @@ import reactor.netty.resources.LoopResources;
     AccessConfiguration.class,
     FrontDoorConfiguration.class,
     OpenApiConfiguration.class,
-    OpenApiMergeConfiguration.class,
+    OpenApiController.class,
     ProblemConfiguration.class,
     StatusConfiguration.class
 })

@@ -2,6 +2,7 @@ package dev.holdfast.gateway.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.openapi.OpenApiDocument;
 import dev.holdfast.store.memory.InMemoryClusterStateStore;
 import java.time.InstantSource;
 import java.util.List;
@@ -13,10 +14,7 @@ import org.springframework.http.MediaType;
 class ControlPortTest {
 
     private static final UpstreamForTests REGION =
-            UpstreamForTests.answering(exchange -> UpstreamForTests.json(exchange, 200, """
-                    {"openapi": "3.1.0", "paths": {
-                      "/api/v1/regions": {"get": {"operationId": "regions"}},
-                      "/api/v1/operations": {"get": {"operationId": "notHere"}}}}"""));
+            UpstreamForTests.answering(exchange -> UpstreamForTests.json(exchange, 200, "{}"));
 
     private static ControlPlaneForTests plane;
 
@@ -33,6 +31,11 @@ class ControlPortTest {
     static void stop() {
         plane.close();
         REGION.close();
+    }
+
+    @Test
+    void matchesOpenApiDocument() throws Exception {
+        OpenApiDocument.assertMatches("gateway-service", text("/v3/api-docs/gateway-service"));
     }
 
     @Test
@@ -103,29 +106,32 @@ class ControlPortTest {
     }
 
     @Test
-    void describesAllServicesInOneDocumentAndNamesTheOnesThatAreAway() {
+    void describesAllServicesWithoutContactingThem() {
         plane.stranger()
+                .mutate()
+                .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(1 << 20))
+                .build()
                 .get()
                 .uri("/v3/api-docs")
                 .exchange()
                 .expectStatus()
                 .isOk()
                 .expectBody()
-                .jsonPath("$.info.description")
-                .value(text -> assertThat((String) text).endsWith("health-service, failover-service."))
+                .jsonPath("$.paths['/api/v1/observers'].get")
+                .exists()
                 .jsonPath("$.paths['/api/v1/regions'].get.operationId")
-                .isEqualTo("regions")
+                .isEqualTo("listRegions")
                 .jsonPath("$.paths['/api/v1/operations']")
-                .doesNotExist()
+                .exists()
                 .jsonPath("$.paths['/api/v1/status'].get")
                 .exists()
                 .jsonPath("$.paths['/api/v1/gateway/nodes/{id}'].get")
                 .exists()
-                .jsonPath("$.components.schemas.NodeStatus.properties.address.type")
+                .jsonPath("$.components.schemas.StatusViewNodeStatus.properties.address.type")
                 .isEqualTo("string")
                 .jsonPath("$.components.securitySchemes.bearer.scheme")
                 .isEqualTo("bearer");
-        assertThat(REGION.asked()).hasSize(1);
+        assertThat(REGION.asked()).isEmpty();
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Shows what the observers hold and why, and takes hints to look again. */
 @RestController
+@Tag(name = "Health")
 class NodeHealthController {
 
     private final ClusterStateStore store;
@@ -45,15 +47,15 @@ class NodeHealthController {
     }
 
     @Operation(
-            summary = "Why a node is held healthy or not: each observer's evidence, the rule, and the next deadline",
-            description =
-                    "lostDependency names a cluster that the node's own depends on (check.dependsOn) and that is down: while it is, the node is held DOWN only when it refuses connections.")
+            operationId = "getNodeHealth",
+            summary = "Get node health",
+            description = "Returns the verdict, the decision rule and the evidence of each observer.")
     @GetMapping("/api/v1/nodes/{id}/health")
     NodeHealthView health(@PathVariable NodeId id) {
         return store.read(view -> explain(view, Nodes.node(view, id)));
     }
 
-    @Operation(summary = "All observers, and whether their opinions count")
+    @Operation(operationId = "listObservers", summary = "List observers")
     @GetMapping("/api/v1/observers")
     List<ObserverView> observers() {
         return store.read(view -> view.observers().stream()
@@ -68,10 +70,9 @@ class NodeHealthController {
                 .toList());
     }
 
-    @Operation(
-            summary = "Says that requests to the node fail",
-            description =
-                    "Each observer that is told checks the node at once, at most once a second. It is never a verdict.")
+    @Operation(operationId = "reportFailingRequests", summary = "Report failing requests", description = """
+            The observer that receives the hint checks the node immediately, at most once per second. A hint alone \
+            never changes a verdict.""")
     @PostMapping("/api/v1/nodes/{id}/hints")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void hint(@PathVariable NodeId id) {

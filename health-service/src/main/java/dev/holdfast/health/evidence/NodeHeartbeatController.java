@@ -7,6 +7,7 @@ import dev.holdfast.model.store.NodeHeartbeats;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -15,6 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Takes the heartbeats of nodes; every observer learns of them from the store. */
 @RestController
+@Tag(name = "Health")
 class NodeHeartbeatController {
 
     private final ClusterStateStore store;
@@ -26,8 +28,9 @@ class NodeHeartbeatController {
     }
 
     @Operation(
-            summary = "The node says that it is alive",
-            description = "For clusters whose check.type is HEARTBEAT. Any replica takes it; on 503, try again.")
+            operationId = "sendNodeHeartbeat",
+            summary = "Send a node heartbeat",
+            description = "For clusters whose `check.type` is `HEARTBEAT`. Retry on 503.")
     @PutMapping("/api/v1/nodes/{id}/heartbeat")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void beat(@PathVariable NodeId id) {

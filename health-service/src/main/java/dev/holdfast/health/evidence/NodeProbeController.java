@@ -8,6 +8,7 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.store.ClusterStateStore;
 import dev.holdfast.model.topology.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -15,6 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Checks nodes on request. */
 @RestController
+@Tag(name = "Health")
 class NodeProbeController implements NodeProbeApi {
 
     /** Beyond a check under way and one after it. */
@@ -28,9 +30,9 @@ class NodeProbeController implements NodeProbeApi {
         this.local = local;
     }
 
-    @Operation(
-            summary =
-                    "Checks the node now from this replica; the outcome counts as a regular check if this replica watches the node")
+    @Operation(operationId = "probeNode", summary = "Probe a node", description = """
+            Runs the health check now. The result counts as a regular check if the observer is assigned to the \
+            node.""")
     @Override
     public ProbeResult probe(@PathVariable NodeId id) {
         Duration timeout =

@@ -25,7 +25,6 @@ import dev.holdfast.region.topology.RegionTopology;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -47,12 +46,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** {@code /api/v1/evacuations}, and what regions are to each other. */
 @RestController
 @RequestMapping("/api/v1")
-@Tag(name = "Evacuations", description = "Regions that are taken out of service, and come back")
+@Tag(name = "Evacuations")
 class EvacuationsController {
-
-    private static final String EXAMPLE = """
-        {"plan": {"stages": [10, 50, 100], "hold": "2m"}, "reason": "the cooling is to be repaired"}\
-        """;
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -68,8 +63,9 @@ class EvacuationsController {
 
     @GetMapping("/regions/{region}/health")
     @Operation(
-            summary = "Show whether a region serves, and what its loss would mean",
-            description = "As the observers in other regions and the gateways see it now.")
+            operationId = "getRegionHealth",
+            summary = "Get region health",
+            description = "Includes the estimated impact of losing the region.")
     RegionHealthView health(@PathVariable RegionId region) {
         RegionWatch.Seen seen = watch.look();
         RegionHealth health =
@@ -87,7 +83,7 @@ class EvacuationsController {
     }
 
     @GetMapping("/evacuations")
-    @Operation(summary = "List evacuations, ordered by id")
+    @Operation(operationId = "listEvacuations", summary = "List evacuations", description = "Sorted by ID.")
     Page<EvacuationView> all(
             @RequestParam Optional<RegionId> region,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
@@ -101,7 +97,7 @@ class EvacuationsController {
     }
 
     @GetMapping("/evacuations/{id}")
-    @Operation(summary = "Show one evacuation, and what it waits for")
+    @Operation(operationId = "getEvacuation", summary = "Get an evacuation")
     EvacuationView one(@PathVariable EvacuationId id, HttpServletResponse response) {
         EvacuationView evacuation = store.read(view -> EvacuationView.of(Evacuations.require(view, id)));
         return Answers.tagged(response, evacuation.version(), evacuation);
@@ -111,20 +107,15 @@ class EvacuationsController {
             path = "/regions/{region}/evacuations",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Evacuate a region", description = """
-        First primaries of databases are switched over to other regions, then traffic leaves stage by stage, as long as \
-        the other regions are fit and have room. A dry run shows what that means for them.\
-        """)
+    @Operation(operationId = "evacuateRegion", summary = "Evacuate a region", description = """
+            Moves traffic to the other regions in stages, while they are healthy and have capacity, and switches \
+            database primaries over. A dry run shows the impact.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = EvacuationRequest.class),
-                            examples = @ExampleObject(EXAMPLE)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = EvacuationRequest.class)))
     @ApiResponse(
             responseCode = "202",
-            description = "It has begun",
+            description = "Started",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> begin(
             @PathVariable RegionId region, @RequestBody EvacuationRequest wanted, WriteRequest request) {
@@ -137,17 +128,24 @@ class EvacuationsController {
 
     @PostMapping(path = "/evacuations/{id}/pause", consumes = JSON, produces = JSON)
     @Operation(
-            summary = "Hold an evacuation where it is",
-            description = "A region that has failed doesn't come back by itself until it is resumed.")
-    @ApiResponse(responseCode = "202", description = "It is held")
+            operationId = "pauseEvacuation",
+            summary = "Pause an evacuation",
+            description = "Also suspends the automatic failback of a failed region.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Paused",
+            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> pause(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, EvacuationAction.PAUSE, wanted, request);
     }
 
     @PostMapping(path = "/evacuations/{id}/resume", consumes = JSON, produces = JSON)
-    @Operation(summary = "Let an evacuation go on that is held")
-    @ApiResponse(responseCode = "202", description = "It goes on")
+    @Operation(operationId = "resumeEvacuation", summary = "Resume an evacuation")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Resumed",
+            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> resume(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, EvacuationAction.RESUME, wanted, request);
@@ -155,11 +153,13 @@ class EvacuationsController {
 
     @PostMapping(path = "/evacuations/{id}/return", consumes = JSON, produces = JSON)
     @Operation(
-            summary = "Bring a region back",
-            description =
-                    "Its traffic comes back stage by stage, as long as the region is fit. Primaries stay where they"
-                            + " are.")
-    @ApiResponse(responseCode = "202", description = "The way back has begun")
+            operationId = "failBackToRegion",
+            summary = "Fail back to a region",
+            description = "Restores traffic in stages while the region is healthy. Primaries do not move back.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Accepted",
+            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> comeBack(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, EvacuationAction.RETURN, wanted, request);
@@ -167,9 +167,13 @@ class EvacuationsController {
 
     @PostMapping(path = "/evacuations/{id}/abort", consumes = JSON, produces = JSON)
     @Operation(
-            summary = "End an evacuation that is on its way out",
-            description = "All traffic comes back at once. A region that is out of service comes back by return.")
-    @ApiResponse(responseCode = "202", description = "It has ended")
+            operationId = "abortEvacuation",
+            summary = "Abort an evacuation",
+            description = "Restores all traffic at once. For a fully evacuated region, fail back instead.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Aborted",
+            content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> abort(
             @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, EvacuationAction.ABORT, wanted, request);

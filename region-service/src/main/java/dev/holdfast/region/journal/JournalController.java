@@ -7,6 +7,9 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -24,7 +27,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 /** {@code /api/v1/journal}. */
 @RestController
 @RequestMapping("/api/v1/journal")
-@Tag(name = "Journal", description = "Every change of state with its evidence")
+@Tag(name = "Journal")
 class JournalController {
 
     private final ClusterStateStore store;
@@ -36,11 +39,11 @@ class JournalController {
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    @Operation(summary = "List events, newest first")
+    @Operation(operationId = "listEvents", summary = "List events", description = "Returns the newest events first.")
     Page<JournalEventView> events(
             @ParameterObject JournalQuery query,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
-            @Parameter(description = "next of the page before: only events older than this revision follow")
+            @Parameter(description = "Returns events older than this revision. Use `next` of the previous page.")
                     @RequestParam
                     Optional<@Min(0) Long> after) {
         List<JournalEvent> events =
@@ -53,14 +56,15 @@ class JournalController {
     }
 
     @GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    @Operation(summary = "Stream events as they happen, oldest first", description = """
-                    Server-sent events named "journal", with the revision as id. Last-Event-ID, or after, resumes behind \
-                    that revision; without either the stream begins now. An event named "gap" says that events between \
-                    have been pruned. Comments show that the stream lives; it ends from time to time and is to be resumed.""")
+    @Operation(operationId = "streamEvents", summary = "Stream events", description = """
+            Sends server-sent events named `journal`, with the revision as ID. Resume with `Last-Event-ID` or \
+            `after`; otherwise the stream starts now. A `gap` event reports pruned events. The server closes the \
+            stream periodically. Use `curl -N`, because Swagger UI cannot display streams.""")
+    @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = JournalEventView.class)))
     SseEmitter stream(
             @ParameterObject JournalQuery query,
             @RequestHeader("Last-Event-ID") Optional<@Min(0) Long> lastEventId,
-            @Parameter(description = "Begin behind this revision") @RequestParam Optional<@Min(0) Long> after) {
+            @Parameter(description = "Starts after this revision.") @RequestParam Optional<@Min(0) Long> after) {
         return streams.open(query.filter(), lastEventId.or(() -> after).map(Revision::new));
     }
 }

@@ -15,18 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The filter of the journal as it stands in a query; what is left out matches everything. */
 record JournalQuery(
-        @Parameter(description = "What the event states; may be given several times") @Nullable
+        @Parameter(description = "Filters by event type. Repeatable.") @Nullable
         Set<EventType> type,
 
         @Nullable RegionId region,
         @Nullable ClusterId cluster,
         @Nullable NodeId node,
-        @Parameter(description = "Who caused it") @Nullable String actor,
 
-        @Parameter(description = "At this time or later", example = "2026-01-31T12:00:00Z") @Nullable
+        @Parameter(description = "Filters by the user or service that caused the event.") @Nullable
+        String actor,
+
+        @Parameter(description = "Earliest event time, inclusive (RFC 3339).") @Nullable
         Instant from,
 
-        @Parameter(description = "Before this time", example = "2026-01-31T13:00:00Z") @Nullable
+        @Parameter(description = "Latest event time, exclusive (RFC 3339).") @Nullable
         Instant to) {
 
     private static final Instant EARLIEST = Instant.parse("0001-01-01T00:00:00Z");

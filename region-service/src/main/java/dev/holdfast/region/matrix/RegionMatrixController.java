@@ -19,10 +19,9 @@ class RegionMatrixController {
 
     @GetMapping("/api/v1/region-matrix")
     @Operation(
-            summary = "Show what regions are to one another",
-            description =
-                    "How gateways reach other regions, what observers hold of them, and how far databases lag across"
-                            + " them.")
+            operationId = "getRegionMatrix",
+            summary = "Get the region matrix",
+            description = "Shows latency, reachability and replication lag between regions.")
     RegionMatrixView matrix() {
         return matrix.look();
     }

@@ -18,7 +18,6 @@ import dev.holdfast.region.request.Writes;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -41,37 +40,8 @@ import tools.jackson.databind.JsonNode;
 /** {@code /api/v1/clusters}. */
 @RestController
 @RequestMapping("/api/v1/clusters")
-@Tag(name = "Clusters", description = "Groups of interchangeable nodes behind common routes")
+@Tag(name = "Clusters")
 class ClustersController {
-
-    private static final String YAML_EXAMPLE = """
-            routes:
-              - host: shop.example.com
-                pathPrefix: /
-            check:
-              path: /health
-              interval: 1s
-              timeout: 500ms
-            synchronisation:
-              path: /synchronised
-            nodes:
-              - {id: shop-1, region: eu, zone: a, address: "10.0.0.7:8080"}
-              - {id: shop-2, region: eu, zone: b, address: "10.0.1.7:8080", weight: 2}
-            """;
-
-    private static final String JSON_EXAMPLE = """
-            {
-              "routes": [{"host": "shop.example.com", "pathPrefix": "/"}],
-              "check": {"path": "/health", "interval": "1s", "timeout": "500ms"},
-              "synchronisation": {"path": "/synchronised"},
-              "nodes": [
-                {"id": "shop-1", "region": "eu", "zone": "a", "address": "10.0.0.7:8080"},
-                {"id": "shop-2", "region": "eu", "zone": "b", "address": "10.0.1.7:8080", "weight": 2}
-              ]
-            }""";
-
-    private static final String PATCH_EXAMPLE = """
-            {"check": {"interval": "250ms", "timeout": "200ms"}, "restart": null}""";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -84,7 +54,7 @@ class ClustersController {
     }
 
     @GetMapping
-    @Operation(summary = "List the clusters with their nodes, ordered by id")
+    @Operation(operationId = "listClusters", summary = "List clusters", description = "Sorted by ID.")
     Page<ClusterView> clusters(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<ClusterId> after) {
@@ -100,9 +70,8 @@ class ClustersController {
     }
 
     @GetMapping("/{id}")
-    @Operation(
-            summary = "Show one cluster",
-            description = "Its declaration, and its nodes as they stand. The ETag is the version of the declaration.")
+    @Operation(operationId = "getCluster", summary = "Get a cluster", description = """
+            Returns the declaration and the state of each node. The ETag is the version of the declaration.""")
     ClusterView cluster(@PathVariable ClusterId id, HttpServletResponse response) {
         ClusterView cluster = store.read(view -> ClusterTopology.view(view, ClusterTopology.require(view, id)));
         return Answers.tagged(response, cluster.version(), cluster);
@@ -112,26 +81,19 @@ class ClustersController {
             path = "/{id}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Declare a cluster whole", description = """
-                    Creates the cluster or makes it what the document says: members that are left out take their defaults, \
-                    and declared nodes that are not listed are removed (requests in progress are not cut off). A node whose adminState is left out keeps the one it has. \
-                    A new node, and one at a new address, takes traffic once it has answered its checks and its \
-                    synchronisation hook. Declaring what is already so changes nothing.""")
+    @Operation(operationId = "putCluster", summary = "Create or replace a cluster", description = """
+            Omitted fields take their defaults, except that nodes retain their `adminState`. Omitted nodes are \
+            removed without interrupting in-flight requests. A new or moved node receives traffic after it passes \
+            its health check and synchronization hook.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(
-                        mediaType = YAML,
-                        schema = @Schema(implementation = ClusterDeclaration.class),
-                        examples = @ExampleObject(YAML_EXAMPLE)),
-                @Content(
-                        mediaType = JSON,
-                        schema = @Schema(implementation = ClusterDeclaration.class),
-                        examples = @ExampleObject(JSON_EXAMPLE))
+                @Content(mediaType = YAML, schema = @Schema(implementation = ClusterDeclaration.class)),
+                @Content(mediaType = JSON, schema = @Schema(implementation = ClusterDeclaration.class))
             })
     @ApiResponse(
             responseCode = "200",
-            description = "The cluster as it now stands",
+            description = "The updated cluster",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
     @ApiResponse(
             responseCode = "201",
@@ -149,19 +111,14 @@ class ClustersController {
             path = "/{id}",
             consumes = {MERGE_PATCH, JSON},
             produces = JSON)
-    @Operation(
-            summary = "Change parts of a cluster",
-            description = "A JSON merge patch (RFC 7396) of its declaration; a list is replaced whole.")
+    @Operation(operationId = "updateCluster", summary = "Update a cluster", description = """
+            Applies a JSON merge patch (RFC 7396) to the declaration. Arrays are replaced, not merged.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = MERGE_PATCH,
-                            schema = @Schema(implementation = ClusterDeclaration.class),
-                            examples = @ExampleObject(PATCH_EXAMPLE)))
+            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = ClusterDeclaration.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The cluster as it now stands",
+            description = "The updated cluster",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
     ResponseEntity<?> patch(@PathVariable ClusterId id, @RequestBody JsonNode patch, WriteRequest request) {
         return writes.perform(
@@ -169,8 +126,8 @@ class ClustersController {
     }
 
     @DeleteMapping("/{id}")
-    @Operation(summary = "Delete a cluster with its nodes")
-    @ApiResponse(responseCode = "204", description = "It is gone", content = @Content)
+    @Operation(operationId = "deleteCluster", summary = "Delete a cluster", description = "Also deletes its nodes.")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
         return writes.perform(
                 request, Optional.empty(), change -> topology.delete(change, request.preconditions(), id));

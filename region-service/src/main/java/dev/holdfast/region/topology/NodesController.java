@@ -29,7 +29,6 @@ import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -54,15 +53,13 @@ import tools.jackson.databind.JsonNode;
 /** {@code /api/v1/nodes}, the part that declares nodes and sets their admin state. */
 @RestController
 @RequestMapping("/api/v1/nodes")
-@Tag(name = "Nodes", description = "The members of clusters")
+@Tag(name = "Nodes")
 class NodesController {
 
-    private static final String EXAMPLE = """
-            {"cluster": "shop", "region": "eu", "zone": "a", "address": "10.0.0.9:8080", "weight": 2}""";
+    private static final String FORCE =
+            "Proceeds even for the last serving node. Requires the `admin` scope and a reason.";
 
-    private static final String FORCE = "Although no other node takes traffic; needs the scope admin and a reason";
-
-    private static final String REASON = "Why, with force";
+    private static final String REASON = "Reason, required with `force`.";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -75,7 +72,7 @@ class NodesController {
     }
 
     @GetMapping
-    @Operation(summary = "List the nodes, ordered by id", description = "Filters that are left out match every node.")
+    @Operation(operationId = "listNodes", summary = "List nodes", description = "Sorted by ID.")
     Page<NodeView> nodes(
             @RequestParam Optional<ClusterId> cluster,
             @RequestParam Optional<RegionId> region,
@@ -95,7 +92,7 @@ class NodesController {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Show one node")
+    @Operation(operationId = "getNode", summary = "Get a node")
     NodeView node(@PathVariable NodeId id, HttpServletResponse response) {
         NodeView node = store.read(view -> NodeTopology.view(view, NodeTopology.require(view, id)));
         return Answers.tagged(response, node.version(), node);
@@ -105,23 +102,18 @@ class NodesController {
             path = "/{id}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Declare one node of a cluster", description = """
-                    Adds the node to its cluster or makes it what the document says. When adminState is left out it keeps \
-                    the one it has. A new node, and one at a new address, takes traffic once it has answered its checks \
-                    and its cluster's synchronisation hook. The last node that takes traffic is not taken out of service, \
-                    unless an administrator sends force=true with a reason.""")
+    @Operation(operationId = "putNode", summary = "Create or replace a node", description = """
+            A new or moved node receives traffic after it passes its health check and synchronization hook. Taking \
+            the last serving node out of service requires `force`.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(
-                        mediaType = JSON,
-                        schema = @Schema(implementation = NodeDeclaration.class),
-                        examples = @ExampleObject(EXAMPLE)),
+                @Content(mediaType = JSON, schema = @Schema(implementation = NodeDeclaration.class)),
                 @Content(mediaType = YAML, schema = @Schema(implementation = NodeDeclaration.class))
             })
     @ApiResponse(
             responseCode = "200",
-            description = "The node as it now stands",
+            description = "The updated node",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
     @ApiResponse(
             responseCode = "201",
@@ -144,17 +136,16 @@ class NodesController {
             path = "/{id}",
             consumes = {MERGE_PATCH, JSON},
             produces = JSON)
-    @Operation(summary = "Change parts of a node", description = "A JSON merge patch (RFC 7396) of its declaration.")
+    @Operation(
+            operationId = "updateNode",
+            summary = "Update a node",
+            description = "Applies a JSON merge patch (RFC 7396) to the declaration.")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = MERGE_PATCH,
-                            schema = @Schema(implementation = NodeDeclaration.class),
-                            examples = @ExampleObject("{\"weight\": 5}")))
+            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = NodeDeclaration.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The node as it now stands",
+            description = "The updated node",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
     ResponseEntity<?> patch(
             @PathVariable NodeId id,
@@ -170,11 +161,10 @@ class NodesController {
     }
 
     @DeleteMapping("/{id}")
-    @Operation(summary = "Delete one node from its cluster", description = """
-                    Gateways send it no new requests from then on, and don't cut off those in progress; drain it first to \
-                    know when these have ended. The last node that takes traffic stays, unless an administrator sends \
-                    force=true with a reason.""")
-    @ApiResponse(responseCode = "204", description = "It is gone", content = @Content)
+    @Operation(operationId = "deleteNode", summary = "Delete a node", description = """
+            In-flight requests continue; drain the node first to wait for them. Deleting the last serving node \
+            requires `force`.""")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(
             @PathVariable NodeId id,
             @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
@@ -189,22 +179,16 @@ class NodesController {
             path = "/{id}/admin-state",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Set a node's admin state", description = """
-                    Takes effect at once; POST /api/v1/nodes/{id}/drain, /maintenance and /enable also wait until the \
-                    node has come so far. The last node of a cluster that takes traffic is not taken out, unless an \
-                    administrator sends force=true with a reason. A node that leaves MAINTENANCE is synchronised anew before it takes traffic. \
-                    Setting the state it has changes nothing.""")
+    @Operation(operationId = "setNodeAdminState", summary = "Set node admin state", description = """
+            Takes effect immediately. Use the drain, maintenance and enable operations to track completion. A node \
+            that leaves `MAINTENANCE` synchronizes again. Taking the last serving node out of service requires \
+            `force`.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = AdminStateRequest.class),
-                            examples =
-                                    @ExampleObject("{\"adminState\": \"DRAINING\", \"reason\": \"disk is failing\"}")))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = AdminStateRequest.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The node as it now stands",
+            description = "The updated node",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
     ResponseEntity<?> setAdminState(
             @PathVariable NodeId id,

@@ -18,7 +18,6 @@ import dev.holdfast.region.request.Writes;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -41,14 +40,8 @@ import tools.jackson.databind.JsonNode;
 /** {@code /api/v1/regions}. */
 @RestController
 @RequestMapping("/api/v1/regions")
-@Tag(name = "Regions", description = "Places that fail as one, and the zones inside them")
+@Tag(name = "Regions")
 class RegionsController {
-
-    private static final String EXAMPLE = """
-            {"displayName": "Europe, central", "zones": ["a", "b"], "labels": {"provider": "on-premises"}}""";
-
-    private static final String PATCH_EXAMPLE = """
-            {"zones": ["a", "b", "c"], "labels": {"provider": null}}""";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -61,7 +54,7 @@ class RegionsController {
     }
 
     @GetMapping
-    @Operation(summary = "List the regions, ordered by id")
+    @Operation(operationId = "listRegions", summary = "List regions", description = "Sorted by ID.")
     Page<RegionView> regions(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<RegionId> after) {
@@ -73,7 +66,7 @@ class RegionsController {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Show one region")
+    @Operation(operationId = "getRegion", summary = "Get a region")
     RegionView region(@PathVariable RegionId id, HttpServletResponse response) {
         RegionView region = store.read(view -> RegionTopology.view(view, RegionTopology.require(view, id)));
         return Answers.tagged(response, region.version(), region);
@@ -83,22 +76,16 @@ class RegionsController {
             path = "/{id}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(
-            summary = "Declare a region",
-            description =
-                    "Creates the region or makes it what the document says. Declaring what is already so changes nothing.")
+    @Operation(operationId = "putRegion", summary = "Create or replace a region")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(
-                        mediaType = JSON,
-                        schema = @Schema(implementation = RegionDeclaration.class),
-                        examples = @ExampleObject(EXAMPLE)),
+                @Content(mediaType = JSON, schema = @Schema(implementation = RegionDeclaration.class)),
                 @Content(mediaType = YAML, schema = @Schema(implementation = RegionDeclaration.class))
             })
     @ApiResponse(
             responseCode = "200",
-            description = "The region as it now stands",
+            description = "The updated region",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
     @ApiResponse(
             responseCode = "201",
@@ -116,17 +103,16 @@ class RegionsController {
             path = "/{id}",
             consumes = {MERGE_PATCH, JSON},
             produces = JSON)
-    @Operation(summary = "Change parts of a region", description = "A JSON merge patch (RFC 7396) of its declaration.")
+    @Operation(
+            operationId = "updateRegion",
+            summary = "Update a region",
+            description = "Applies a JSON merge patch (RFC 7396) to the declaration.")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = MERGE_PATCH,
-                            schema = @Schema(implementation = RegionDeclaration.class),
-                            examples = @ExampleObject(PATCH_EXAMPLE)))
+            content = @Content(mediaType = MERGE_PATCH, schema = @Schema(implementation = RegionDeclaration.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The region as it now stands",
+            description = "The updated region",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
     ResponseEntity<?> patch(@PathVariable RegionId id, @RequestBody JsonNode patch, WriteRequest request) {
         return writes.perform(
@@ -134,10 +120,9 @@ class RegionsController {
     }
 
     @DeleteMapping("/{id}")
-    @Operation(
-            summary = "Delete a region",
-            description = "Refused while nodes stand in it, a safety rule covers it, or all other regions are off.")
-    @ApiResponse(responseCode = "204", description = "It is gone", content = @Content)
+    @Operation(operationId = "deleteRegion", summary = "Delete a region", description = """
+            Rejected if the region has nodes or hosts, a safety rule covers it, or all other regions are off.""")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable RegionId id, WriteRequest request) {
         return writes.perform(
                 request, Optional.empty(), change -> topology.delete(change, request.preconditions(), id));

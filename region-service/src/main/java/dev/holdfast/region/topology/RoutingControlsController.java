@@ -23,7 +23,6 @@ import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -45,26 +44,17 @@ import org.springframework.web.bind.annotation.RestController;
 /** {@code /api/v1/routing-controls}. */
 @RestController
 @RequestMapping("/api/v1/routing-controls")
-@Tag(name = "Routing controls", description = "Which regions get traffic, for all clusters or one")
+@Tag(name = "Routing controls")
 class RoutingControlsController {
 
-    private static final String EXAMPLE = """
-            {"state": "OFF", "reason": "the cooling has failed"}""";
-
-    private static final String SEVERAL = """
-            {"controls": [{"id": "us", "state": "ON"}, {"id": "eu", "state": "OFF"}], "reason": "moving to us"}""";
-
     private static final String FORCE =
-            "Although clusters would have no node in service; needs the scope admin and a reason";
+            "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason.";
 
-    private static final String OVERRIDE =
-            "Safety rules that don't count this time; needs the scope admin and a reason";
+    private static final String OVERRIDE = "IDs of safety rules to bypass. Requires the `admin` scope and a reason.";
 
     private static final String EFFECT = """
-            Gateways send new requests to no node of a region that is off, whatever happens elsewhere, and don't cut off \
-            those in progress. Writes to PostgreSQL go on to the primary, wherever it is. Refused when a safety rule doesn't \
-            allow it, or when it would leave a cluster without any node in service. Turning a control to the state that it \
-            has changes nothing.""";
+            Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes \
+            continue. Rejected if it violates a safety rule or leaves a cluster without a serving node.""";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -77,9 +67,9 @@ class RoutingControlsController {
     }
 
     @GetMapping
-    @Operation(summary = "List the routing controls, ordered by id", description = """
-                    One for each region, and one for each cluster in each region where it has nodes. The ETag names the last \
-                    change of any of them.""")
+    @Operation(operationId = "listRoutingControls", summary = "List routing controls", description = """
+            Each region has a control, as does each cluster in each region where it has nodes. The ETag covers all \
+            controls.""")
     Page<RoutingControlView> all(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<RoutingControlId> after,
@@ -95,13 +85,13 @@ class RoutingControlsController {
     }
 
     @GetMapping("/{region}")
-    @Operation(summary = "Show the routing control of a region")
+    @Operation(operationId = "getRegionRoutingControl", summary = "Get a region routing control")
     RoutingControlView ofRegion(@PathVariable RegionId region, HttpServletResponse response) {
         return show(RoutingControlId.of(region), response);
     }
 
     @GetMapping("/{region}/{cluster}")
-    @Operation(summary = "Show the routing control of a cluster in a region")
+    @Operation(operationId = "getClusterRoutingControl", summary = "Get a cluster routing control")
     RoutingControlView ofCluster(
             @PathVariable RegionId region, @PathVariable ClusterId cluster, HttpServletResponse response) {
         return show(RoutingControlId.of(region, cluster), response);
@@ -116,17 +106,13 @@ class RoutingControlsController {
             path = "/{region}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Turn a region on or off", description = EFFECT)
+    @Operation(operationId = "setRegionRoutingControl", summary = "Set a region routing control", description = EFFECT)
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = RoutingControlRequest.class),
-                            examples = @ExampleObject(EXAMPLE)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlRequest.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The control as it now stands",
+            description = "The updated control",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlView.class)))
     ResponseEntity<?> turnRegion(
             @PathVariable RegionId region,
@@ -141,17 +127,16 @@ class RoutingControlsController {
             path = "/{region}/{cluster}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Turn a cluster on or off in one region", description = EFFECT)
+    @Operation(
+            operationId = "setClusterRoutingControl",
+            summary = "Set a cluster routing control",
+            description = EFFECT)
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = RoutingControlRequest.class),
-                            examples = @ExampleObject(EXAMPLE)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlRequest.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The control as it now stands",
+            description = "The updated control",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlView.class)))
     ResponseEntity<?> turnCluster(
             @PathVariable RegionId region,
@@ -175,16 +160,13 @@ class RoutingControlsController {
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
     @Operation(
-            summary = "Turn several routing controls at once, all or none",
-            description = "Those not listed stay as they are. " + EFFECT)
+            operationId = "setSeveralRoutingControls",
+            summary = "Set several routing controls",
+            description = "Applies all changes atomically. " + EFFECT)
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = RoutingControlsRequest.class),
-                            examples = @ExampleObject(SEVERAL)))
-    @ApiResponse(responseCode = "200", description = "The listed controls as they now stand")
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlsRequest.class)))
+    @ApiResponse(responseCode = "200", description = "The updated controls")
     ResponseEntity<?> turnAll(
             @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
             @Parameter(description = OVERRIDE) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,

@@ -17,7 +17,6 @@ import dev.holdfast.region.request.Writes;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -38,12 +37,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** {@code /api/v1/safety-rules}. */
 @RestController
 @RequestMapping("/api/v1/safety-rules")
-@Tag(name = "Safety rules", description = "What every change of routing controls keeps to")
+@Tag(name = "Safety rules")
 class SafetyRulesController {
-
-    private static final String EXAMPLE = """
-        {"controls": ["eu", "us", "ap"], "atLeast": 2, "waitPeriod": "10m"}\
-        """;
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -56,7 +51,10 @@ class SafetyRulesController {
     }
 
     @GetMapping
-    @Operation(summary = "List the safety rules, ordered by id", description = "The built-in one is among them.")
+    @Operation(
+            operationId = "listSafetyRules",
+            summary = "List safety rules",
+            description = "Includes the built-in rule. Sorted by ID.")
     Page<SafetyRuleView> all(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<SafetyRuleId> after) {
@@ -64,7 +62,7 @@ class SafetyRulesController {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Show one safety rule")
+    @Operation(operationId = "getSafetyRule", summary = "Get a safety rule")
     SafetyRuleView one(@PathVariable SafetyRuleId id, HttpServletResponse response) {
         SafetyRuleView rule = store.read(view -> SafetyRules.view(view, id));
         return Answers.tagged(response, rule.version(), rule);
@@ -74,22 +72,18 @@ class SafetyRulesController {
             path = "/{id}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Declare a safety rule", description = """
-        It is checked with every change of the routing controls that it covers, in the same transaction. One that \
-        covers a cluster in a region also watches the control of that region. It changes no control itself.\
-        """)
+    @Operation(operationId = "putSafetyRule", summary = "Create or replace a safety rule", description = """
+            The rule is checked in the same transaction as each change to its routing controls. A rule on a \
+            cluster's control also applies to the control of that region.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
-                @Content(
-                        mediaType = JSON,
-                        schema = @Schema(implementation = SafetyRuleDeclaration.class),
-                        examples = @ExampleObject(EXAMPLE)),
+                @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleDeclaration.class)),
                 @Content(mediaType = YAML, schema = @Schema(implementation = SafetyRuleDeclaration.class))
             })
     @ApiResponse(
             responseCode = "200",
-            description = "The rule as it now stands",
+            description = "The updated rule",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
     @ApiResponse(
             responseCode = "201",
@@ -108,18 +102,15 @@ class SafetyRulesController {
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
     @Operation(
-            summary = "Turn the master switch of a safety rule on or off",
-            description = "The routing controls that the rule covers change only while it is on.")
+            operationId = "setMasterSwitch",
+            summary = "Set a master switch",
+            description = "The rule's routing controls can change only while the switch is on.")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = MasterSwitchRequest.class),
-                            examples = @ExampleObject("{\"state\": \"ON\", \"reason\": \"evacuation drill\"}")))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = MasterSwitchRequest.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The rule as it now stands",
+            description = "The updated rule",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
     ResponseEntity<?> turnMasterSwitch(
             @PathVariable SafetyRuleId id, @RequestBody MasterSwitchRequest wanted, WriteRequest request) {
@@ -130,8 +121,8 @@ class SafetyRulesController {
     }
 
     @DeleteMapping("/{id}")
-    @Operation(summary = "Delete a safety rule")
-    @ApiResponse(responseCode = "204", description = "It is gone", content = @Content)
+    @Operation(operationId = "deleteSafetyRule", summary = "Delete a safety rule")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable SafetyRuleId id, WriteRequest request) {
         return writes.perform(request, Optional.empty(), change -> rules.delete(change, request.preconditions(), id));
     }

@@ -16,7 +16,6 @@ import dev.holdfast.region.request.Writes;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -34,11 +33,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** What operators do with the requests to a cluster, at {@code /api/v1/clusters/{id}/fault} and {@code /cache}. */
 @RestController
 @RequestMapping("/api/v1/clusters/{id}")
-@Tag(name = "Traffic", description = "Faults for drills, and the gateways' caches")
+@Tag(name = "Traffic")
 class TrafficController {
-
-    private static final String EXAMPLE = """
-            {"delay": "200ms", "abort": 503, "percent": 10, "for": "5m"}""";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -51,9 +47,9 @@ class TrafficController {
     }
 
     @GetMapping(path = "/fault", produces = JSON)
-    @Operation(summary = "Show the fault that gateways inject into a cluster's requests")
-    @ApiResponse(responseCode = "200", description = "The fault, and when it ends")
-    @ApiResponse(responseCode = "204", description = "There is none, or it has ended", content = @Content)
+    @Operation(operationId = "getInjectedFault", summary = "Get the injected fault")
+    @ApiResponse(responseCode = "200", description = "The active fault")
+    @ApiResponse(responseCode = "204", description = "No active fault", content = @Content)
     ResponseEntity<Fault> fault(@PathVariable ClusterId id) {
         return store.<ResponseEntity<Fault>>read(view -> {
             ClusterTopology.require(view, id);
@@ -69,20 +65,15 @@ class TrafficController {
             path = "/fault",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Inject a fault into a share of a cluster's requests, for a drill", description = """
-                    Every gateway delays or answers that share as if the cluster's nodes did it, and holds nothing against \
-                    them. It ends by itself after the time given, also on gateways that hear nothing from anyone any more. \
-                    A fault that runs is replaced.""")
+    @Operation(operationId = "injectFault", summary = "Inject a fault", description = """
+            Gateways delay or fail a percentage of the cluster's requests without ejecting nodes. The fault \
+            replaces any previous one and expires even if the control plane is down.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = FaultRequest.class),
-                            examples = @ExampleObject(EXAMPLE)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = FaultRequest.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The fault, and when it ends",
+            description = "The active fault",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = Fault.class)))
     ResponseEntity<?> inject(@PathVariable ClusterId id, @RequestBody FaultRequest wanted, WriteRequest request) {
         return writes.perform(
@@ -90,17 +81,16 @@ class TrafficController {
     }
 
     @DeleteMapping("/fault")
-    @Operation(summary = "End a cluster's fault now")
-    @ApiResponse(responseCode = "204", description = "There is none any more", content = @Content)
+    @Operation(operationId = "removeInjectedFault", summary = "Remove the injected fault")
+    @ApiResponse(responseCode = "204", description = "Removed", content = @Content)
     ResponseEntity<?> end(@PathVariable ClusterId id, WriteRequest request) {
         return writes.perform(request, Optional.empty(), change -> orders.end(change, request.preconditions(), id));
     }
 
     @PostMapping("/cache/purge")
-    @Operation(summary = "Have every gateway forget the answers that it keeps for a cluster", description = """
-                    Gateways do it as soon as they hear of it, usually within a second. Until the nodes have been asked \
-                    again there is nothing left to give when they fail.""")
-    @ApiResponse(responseCode = "204", description = "It is ordered", content = @Content)
+    @Operation(operationId = "purgeResponseCache", summary = "Purge the response cache", description = """
+            Gateways usually purge within a second. Stale responses for `staleIfError` are removed too.""")
+    @ApiResponse(responseCode = "204", description = "Purge requested", content = @Content)
     ResponseEntity<?> purge(@PathVariable ClusterId id, WriteRequest request) {
         return writes.perform(request, Optional.empty(), change -> orders.purge(change, request.preconditions(), id));
     }

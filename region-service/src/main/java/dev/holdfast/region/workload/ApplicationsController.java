@@ -18,7 +18,6 @@ import dev.holdfast.region.request.Writes;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -40,12 +39,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** {@code /api/v1/applications}. */
 @RestController
 @RequestMapping("/api/v1/applications")
-@Tag(name = "Applications", description = "What runs on the nodes of clusters, and where")
+@Tag(name = "Applications")
 class ApplicationsController {
-
-    private static final String EXAMPLE = """
-            {"regions": {"eu": {"nodes": 4}, "us": {"nodes": 2}},
-             "rollout": {"strategy": {"type": "CANARY"}, "waves": [["us"], ["eu"]]}}""";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -60,7 +55,7 @@ class ApplicationsController {
     }
 
     @GetMapping
-    @Operation(summary = "List the applications, ordered by id")
+    @Operation(operationId = "listApplications", summary = "List applications", description = "Sorted by ID.")
     Page<ApplicationView> all(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<ClusterId> after) {
@@ -79,7 +74,7 @@ class ApplicationsController {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Show one application, and its instances")
+    @Operation(operationId = "getApplication", summary = "Get an application")
     ApplicationView one(@PathVariable ClusterId id, HttpServletResponse response) {
         ApplicationView application = store.read(view -> Applications.view(view, Applications.require(view, id)));
         return Answers.tagged(response, application.version(), application);
@@ -87,8 +82,9 @@ class ApplicationsController {
 
     @GetMapping("/{id}/instances/{instance}/output")
     @Operation(
-            summary = "Show what an instance has written",
-            description = "The last lines of its output, oldest first, as its host has kept them.")
+            operationId = "getInstanceOutput",
+            summary = "Get instance output",
+            description = "Returns the last lines of output, oldest first.")
     List<String> output(
             @PathVariable ClusterId id,
             @PathVariable NodeId instance,
@@ -100,19 +96,15 @@ class ApplicationsController {
             path = "/{id}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Declare an application", description = """
-                    It runs on the nodes of the cluster of the same name, which has to be declared, and which says how it is reached and \
-                    checked. Another number of nodes is brought about at once, all else with the next deployment.""")
+    @Operation(operationId = "putApplication", summary = "Create or replace an application", description = """
+            Requires a cluster with the same ID, which defines routes and health checks. Instance counts apply \
+            immediately; other changes apply with the next deployment.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = ApplicationSettings.class),
-                            examples = @ExampleObject(EXAMPLE)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationSettings.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The application as it now stands",
+            description = "The updated application",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
     @ApiResponse(
             responseCode = "201",
@@ -127,8 +119,11 @@ class ApplicationsController {
     }
 
     @DeleteMapping("/{id}")
-    @Operation(summary = "Delete an application", description = "Its instances end, and its cluster stays.")
-    @ApiResponse(responseCode = "204", description = "It is gone", content = @Content)
+    @Operation(
+            operationId = "deleteApplication",
+            summary = "Delete an application",
+            description = "Stops its instances. The cluster is not deleted.")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
         return writes.perform(
                 request, Optional.empty(), change -> applications.delete(change, request.preconditions(), id));

@@ -19,7 +19,6 @@ import dev.holdfast.region.rollout.DeploymentAction;
 import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -40,14 +39,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** {@code /api/v1/deployments}. */
 @RestController
 @RequestMapping("/api/v1/deployments")
-@Tag(name = "Deployments", description = "Versions of applications on their way to regions")
+@Tag(name = "Deployments")
 class DeploymentsController {
-
-    private static final String EXAMPLE = """
-            {"application": "shop", "release": {"version": "1.4.2",
-             "artifact": {"url": "https://files.example.com/shop-1.4.2.jar",
-                          "sha256": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"},
-             "command": ["java", "-jar", "{artifact}", "--server.port={port}"]}}""";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -60,9 +53,9 @@ class DeploymentsController {
     }
 
     @GetMapping
-    @Operation(
-            summary = "List deployments",
-            description = "Those of an application, newest first; without one, the newest of each, ordered by id.")
+    @Operation(operationId = "listDeployments", summary = "List deployments", description = """
+            With `application`, returns its deployments, newest first. Otherwise returns the latest deployment of \
+            each application.""")
     Page<DeploymentView> all(
             @RequestParam Optional<ClusterId> application,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
@@ -83,7 +76,7 @@ class DeploymentsController {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Show one deployment, and how far it is in each region")
+    @Operation(operationId = "getDeployment", summary = "Get a deployment")
     DeploymentView one(@PathVariable DeploymentId id, HttpServletResponse response) {
         DeploymentView deployment = store.read(view -> DeploymentView.of(Deployments.require(view, id)));
         return Answers.tagged(response, deployment.version(), deployment);
@@ -92,26 +85,26 @@ class DeploymentsController {
     @PostMapping(
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(summary = "Deploy a version to all regions of its application", description = """
-                    One deployment of an application runs at a time. A dry run checks everything and shows how it would begin.""")
+    @Operation(operationId = "startDeployment", summary = "Start a deployment", description = """
+            Deploys a release to all regions of the application. Only one deployment per application runs at a \
+            time.""")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = DeploymentRequest.class),
-                            examples = @ExampleObject(EXAMPLE)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentRequest.class)))
     @ApiResponse(
             responseCode = "202",
-            description = "It has begun",
+            description = "Started",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> begin(@RequestBody DeploymentRequest wanted, WriteRequest request) {
         return writes.perform(request, Optional.of(wanted), change -> deployments.begin(change, wanted));
     }
 
     @PostMapping(path = "/{id}/pause", consumes = JSON, produces = JSON)
-    @Operation(summary = "Pause a deployment", description = "Every region stays as far as it is.")
-    @ApiResponse(responseCode = "202", description = "It is paused")
+    @Operation(operationId = "pauseDeployment", summary = "Pause a deployment")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Paused",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> pause(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, DeploymentAction.PAUSE, wanted, request);
@@ -119,9 +112,13 @@ class DeploymentsController {
 
     @PostMapping(path = "/{id}/resume", consumes = JSON, produces = JSON)
     @Operation(
-            summary = "Let a deployment go on",
-            description = "After a pause, or although a region has failed; that one stays with what it ran before.")
-    @ApiResponse(responseCode = "202", description = "It goes on")
+            operationId = "resumeDeployment",
+            summary = "Resume a deployment",
+            description = "Continues a paused or halted deployment. A failed region stays on its previous release.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Resumed",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> resume(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, DeploymentAction.RESUME, wanted, request);
@@ -129,12 +126,13 @@ class DeploymentsController {
 
     @PostMapping(path = "/{id}/promote", consumes = JSON, produces = JSON)
     @Operation(
-            summary = "End the hold of the present steps",
-            description =
-                    "Also gives the approval that a step may ask for, and ends the time for which replaced instances are kept.")
+            operationId = "promoteDeployment",
+            summary = "Promote a deployment",
+            description = "Ends the current hold or scale-down delay and grants any pending approval.")
     @ApiResponse(
             responseCode = "202",
-            description = "It goes on as soon as all instances are ready that the next step needs")
+            description = "Promoted; the next step starts when its instances are ready",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> promote(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, DeploymentAction.PROMOTE, wanted, request);
@@ -142,9 +140,13 @@ class DeploymentsController {
 
     @PostMapping(path = "/{id}/abort", consumes = JSON, produces = JSON)
     @Operation(
-            summary = "Take every region back to what it ran before",
-            description = "At once where those instances are still kept, instance by instance elsewhere.")
-    @ApiResponse(responseCode = "202", description = "The way back has begun")
+            operationId = "abortDeployment",
+            summary = "Abort a deployment",
+            description = "Rolls back every region, immediately where the old instances are still running.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Accepted",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> abort(
             @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
         return act(id, DeploymentAction.ABORT, wanted, request);

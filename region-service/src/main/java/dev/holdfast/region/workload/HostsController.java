@@ -18,7 +18,6 @@ import dev.holdfast.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.ExampleObject;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -39,11 +38,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** {@code /api/v1/hosts}. */
 @RestController
 @RequestMapping("/api/v1/hosts")
-@Tag(name = "Hosts", description = "Machines that run instances of applications")
+@Tag(name = "Hosts")
 class HostsController {
-
-    private static final String EXAMPLE = """
-            {"region": "eu", "zone": "a", "agent": "10.1.0.11:7401", "capacity": 20}""";
 
     private final ClusterStateStore store;
     private final Writes writes;
@@ -56,7 +52,7 @@ class HostsController {
     }
 
     @GetMapping
-    @Operation(summary = "List the hosts, ordered by id")
+    @Operation(operationId = "listHosts", summary = "List hosts", description = "Sorted by ID.")
     Page<HostView> all(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<HostId> after) {
@@ -64,7 +60,7 @@ class HostsController {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Show one host")
+    @Operation(operationId = "getHost", summary = "Get a host")
     HostView one(@PathVariable HostId id, HttpServletResponse response) {
         HostView host = store.read(view -> Hosts.view(view, id));
         return Answers.tagged(response, host.version(), host);
@@ -75,18 +71,15 @@ class HostsController {
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
     @Operation(
-            summary = "Declare a host",
-            description = "With the capacity 0 it gets no new instances; deploy its applications anew to empty it.")
+            operationId = "putHost",
+            summary = "Create or replace a host",
+            description = "To empty a host, set its capacity to 0 and deploy its applications again.")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content =
-                    @Content(
-                            mediaType = JSON,
-                            schema = @Schema(implementation = HostDeclaration.class),
-                            examples = @ExampleObject(EXAMPLE)))
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostDeclaration.class)))
     @ApiResponse(
             responseCode = "200",
-            description = "The host as it now stands",
+            description = "The updated host",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
     @ApiResponse(
             responseCode = "201",
@@ -100,18 +93,16 @@ class HostsController {
     }
 
     @DeleteMapping("/{id}")
-    @Operation(summary = "Delete a host", description = """
-                    Refused while it runs instances, or hasn't told yet that they have ended. Of a machine that is gone for good \
-                    nobody will tell: an administrator sends force=true with a reason.""")
-    @ApiResponse(responseCode = "204", description = "It is gone", content = @Content)
+    @Operation(operationId = "deleteHost", summary = "Delete a host", description = """
+            Rejected until the host reports that its instances have stopped. Use `force` for a host that is \
+            permanently lost.""")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(
             @PathVariable HostId id,
-            @Parameter(
-                            description =
-                                    "Although it hasn't told that its instances have ended; needs the scope admin and a reason")
+            @Parameter(description = "Deletes without waiting for the host. Requires the `admin` scope and a reason.")
                     @RequestParam(defaultValue = "false")
                     boolean force,
-            @Parameter(description = "Why, with force") @RequestParam Optional<String> reason,
+            @Parameter(description = "Reason, required with `force`.") @RequestParam Optional<String> reason,
             WriteRequest request) {
         if (force) {
             Force.requireAllowed(reason);

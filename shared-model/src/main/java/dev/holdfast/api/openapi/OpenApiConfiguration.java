@@ -1,5 +1,8 @@
 package dev.holdfast.api.openapi;
 
+import dev.holdfast.model.deployment.DeploymentId;
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.evacuation.EvacuationId;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.OperationId;
@@ -40,9 +43,19 @@ public class OpenApiConfiguration {
 
     static {
         SpringDocUtils schemas = SpringDocUtils.getConfig();
-        for (Class<?> id : List.of(RegionId.class, ZoneId.class, ClusterId.class, NodeId.class, ObserverId.class)) {
+        for (Class<?> id : List.of(
+                RegionId.class,
+                ZoneId.class,
+                ClusterId.class,
+                NodeId.class,
+                ObserverId.class,
+                HostId.class,
+                DeploymentId.class,
+                EvacuationId.class)) {
             schemas.replaceWithSchema(
                     id, new StringSchema().pattern(DnsLabel.PATTERN).example("shop-1"));
+            // Otherwise a @ParameterObject lists the query parameter "node" as "node.value".
+            schemas.addSimpleTypesForParameterObject(id);
         }
         schemas.replaceWithSchema(
                 RoutingControlId.class,

@@ -67,19 +67,19 @@ final class GatewayClustersController {
     }
 
     @GetMapping("/api/v1/gateway/traffic")
-    @Operation(summary = "What this gateway has led to clusters in each region, and how far away these are")
+    @Operation(operationId = "getTrafficByRegion", summary = "Get traffic by region")
     GatewayTrafficView traffic() {
         return new GatewayTrafficView(place.global(), place.region(), activity.ofRegions(), place.toOthers());
     }
 
     @GetMapping("/api/v1/gateway/clusters/{id}/nodes")
-    @Operation(summary = "What this gateway has led to each node of a cluster")
+    @Operation(operationId = "getTrafficByNode", summary = "Get traffic by node")
     List<NodeTrafficView> nodes(@PathVariable ClusterId id) {
         return activity.ofCluster(id);
     }
 
     @GetMapping("/api/v1/gateway/clusters/{id}")
-    @Operation(summary = "How many requests of a cluster are under way here, and how many may be")
+    @Operation(operationId = "getClusterConcurrency", summary = "Get cluster concurrency")
     GatewayClusterView cluster(@PathVariable ClusterId id) {
         ClusterState.Members members = state.get().clusters().get(id);
         if (members == null) {

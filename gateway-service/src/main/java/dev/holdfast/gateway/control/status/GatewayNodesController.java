@@ -32,14 +32,17 @@ final class GatewayNodesController implements GatewayNodesApi {
     }
 
     @Override
-    @Operation(summary = "What this gateway does with one node")
+    @Operation(operationId = "getNodeRoutingState", summary = "Get node routing state")
     public GatewayNodeView node(NodeId id) {
         return activity.of(id);
     }
 
     /** The nodes of all clusters, ordered by id. */
     @GetExchange("/nodes")
-    @Operation(summary = "What this gateway does with each node, ordered by id")
+    @Operation(
+            operationId = "listNodeRoutingStates",
+            summary = "List node routing states",
+            description = "Sorted by ID.")
     Page<GatewayNodeView> nodes(
             @RequestParam Optional<NodeId> after, @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) int limit) {
         if (limit < 1 || limit > Page.MAX_LIMIT) {

@@ -37,16 +37,18 @@ final class StatusController {
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    @Operation(summary = "Regions, clusters and nodes as this gateway sees them")
+    @Operation(
+            operationId = "getSystemStatus",
+            summary = "Get system status",
+            description = "Returns regions, clusters and nodes as this gateway sees them.")
     StatusView status() {
         return status.get();
     }
 
     @GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    @Operation(
-            summary = "The status as server-sent events",
-            description = "The whole status at once and after each change, at most five times a second; a comment every"
-                    + " ten seconds. Readers that fall behind get the newest.")
+    @Operation(operationId = "streamSystemStatus", summary = "Stream system status", description = """
+            Sends the full status as a server-sent event on connection and after changes, at most five times per \
+            second. Use `curl -N`, because Swagger UI cannot display streams.""")
     @ApiResponse(
             responseCode = "200",
             content =

@@ -1,0 +1,10166 @@
+# Generated; see api.md.
+openapi: "3.1.0"
+info:
+  title: "Holdfast"
+  version: "v1"
+  description: "Control API for highly available HTTP services and PostgreSQL clusters.\n\nSelect **Authorize** and enter a token. The examples use the resources of `./quickstart`, which prints one.\n\n- Set `dryRun=true` to preview a change.\n- Durations are strings with a unit, such as `500ms`, `30s` or `5m`. Timestamps follow RFC 3339.\n- Errors are RFC 9457 problem details with a stable `code`.\n"
+servers:
+- url: "/"
+security:
+- bearer: []
+tags:
+- name: "Status"
+  description: "See the whole system at a glance."
+- name: "Regions"
+  description: "Declare the regions and zones in which nodes run."
+- name: "Clusters"
+  description: "Declare HTTP and PostgreSQL clusters with their routes and health checks."
+- name: "Nodes"
+  description: "Add, change and remove individual nodes."
+- name: "Health"
+  description: "Find out why a node is healthy or unhealthy."
+- name: "Operations"
+  description: "Drain, enable and restart nodes, and track progress."
+- name: "Failover"
+  description: "Inspect or replace a primary, and read failover reports."
+- name: "PostgreSQL"
+  description: "Manage server configuration and reinitialize standbys."
+- name: "Spares"
+  description: "Manage the spare nodes of N+1 clusters."
+- name: "Traffic"
+  description: "Inject faults and purge response caches."
+- name: "Routing controls"
+  description: "Turn traffic to a region on or off."
+- name: "Safety rules"
+  description: "Restrict changes to routing controls."
+- name: "Evacuations"
+  description: "Move traffic and primaries out of a region, and fail back."
+- name: "Hosts"
+  description: "Register the machines that run application instances."
+- name: "Applications"
+  description: "Declare where an application runs and how it scales."
+- name: "Deployments"
+  description: "Roll releases out and back."
+- name: "Journal"
+  description: "Audit and follow state changes."
+- name: "Gateway"
+  description: "Inspect the routing state and counters of one gateway."
+paths:
+  /api/v1/applications:
+    get:
+      tags:
+      - "Applications"
+      summary: "List applications"
+      description: "Sorted by ID."
+      operationId: "listApplications"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageApplicationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/applications/{id}:
+    get:
+      tags:
+      - "Applications"
+      summary: "Get an application"
+      operationId: "getApplication"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Application ID."
+        example: "shop"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApplicationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Applications"
+      summary: "Create or replace an application"
+      description: "Requires a cluster with the same ID, which defines routes and health checks. Instance counts apply immediately; other changes apply with the next deployment."
+      operationId: "putApplication"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Application ID."
+        example: "shop"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ApplicationSettings"
+            example:
+              regions:
+                local:
+                  nodes: 2
+              rollout:
+                strategy:
+                  type: "CANARY"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\n```"
+      responses:
+        "200":
+          description: "The updated application"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApplicationView"
+        "201":
+          description: "The new application"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApplicationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Applications"
+      summary: "Delete an application"
+      description: "Stops its instances. The cluster is not deleted."
+      operationId: "deleteApplication"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Application ID."
+        example: "shop"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/applications/{id}/instances/{instance}/output:
+    get:
+      tags:
+      - "Applications"
+      summary: "Get instance output"
+      description: "Returns the last lines of output, oldest first."
+      operationId: "getInstanceOutput"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Application ID."
+        example: "shop"
+      - name: "instance"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID of the instance."
+      - name: "lines"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of lines."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  type: "string"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/clusters:
+    get:
+      tags:
+      - "Clusters"
+      summary: "List clusters"
+      description: "Sorted by ID."
+      operationId: "listClusters"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageClusterView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/clusters/{id}:
+    get:
+      tags:
+      - "Clusters"
+      summary: "Get a cluster"
+      description: "Returns the declaration and the state of each node. The ETag is the version of the declaration."
+      operationId: "getCluster"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Clusters"
+      summary: "Create or replace a cluster"
+      description: "Omitted fields take their defaults, except that nodes retain their `adminState`. Omitted nodes are removed without interrupting in-flight requests. A new or moved node receives traffic after it passes its health check and synchronization hook."
+      operationId: "putCluster"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "web"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/ClusterDeclaration"
+            example: "routes:\n- host: \"web.example.com\"\n  pathPrefix: \"/\"\ncheck:\n  path: \"/health\"\n  interval: \"1s\"\n  timeout: \"500ms\"\nsynchronisation:\n  path: \"/health\"\nnodes:\n- id: \"web-1\"\n  region: \"local\"\n  zone: \"a\"\n  address: \"127.0.0.1:8081\"\n- id: \"web-2\"\n  region: \"local\"\n  zone: \"b\"\n  address: \"127.0.0.1:8082\"\n  weight: 2\n"
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClusterDeclaration"
+            example:
+              routes:
+              - host: "web.example.com"
+                pathPrefix: "/"
+              check:
+                path: "/health"
+                interval: "1s"
+                timeout: "500ms"
+              synchronisation:
+                path: "/health"
+              nodes:
+              - id: "web-1"
+                region: "local"
+                zone: "a"
+                address: "127.0.0.1:8081"
+              - id: "web-2"
+                region: "local"
+                zone: "b"
+                address: "127.0.0.1:8082"
+                weight: 2
+        required: true
+      responses:
+        "200":
+          description: "The updated cluster"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterView"
+        "201":
+          description: "The new cluster"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Clusters"
+      summary: "Delete a cluster"
+      description: "Also deletes its nodes."
+      operationId: "deleteCluster"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "web"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    patch:
+      tags:
+      - "Clusters"
+      summary: "Update a cluster"
+      description: "Applies a JSON merge patch (RFC 7396) to the declaration. Arrays are replaced, not merged."
+      operationId: "updateCluster"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/merge-patch+json:
+            schema:
+              $ref: "#/components/schemas/ClusterDeclaration"
+            example:
+              balancing:
+                policy: "LEAST_REQUEST"
+        required: true
+      responses:
+        "200":
+          description: "The updated cluster"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/clusters/{id}/cache/purge:
+    post:
+      tags:
+      - "Traffic"
+      summary: "Purge the response cache"
+      description: "Gateways usually purge within a second. Stale responses for `staleIfError` are removed too."
+      operationId: "purgeResponseCache"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Purge requested"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/clusters/{id}/explain:
+    get:
+      tags:
+      - "Failover"
+      summary: "Explain the failover decision"
+      description: "Queries every agent and shows what Holdfast would do now and why."
+      operationId: "explainFailoverDecision"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ExplanationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/failover:
+    post:
+      tags:
+      - "Failover"
+      summary: "Start a failover"
+      description: "Fences and replaces the primary regardless of its health. In quorum durability, promotion requires proof that no acknowledged write is lost, unless `allowDataLoss` is set."
+      operationId: "startFailover"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FailoverRequest"
+            example:
+              reason: "Failover drill"
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/failover/acknowledge:
+    post:
+      tags:
+      - "Failover"
+      summary: "Acknowledge failovers"
+      description: "Enables automatic failover again after flapping or a restore of the store. After a restore, this adopts the current primary; first make sure that no other control plane manages the cluster."
+      operationId: "acknowledgeFailovers"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/failover/cancel:
+    post:
+      tags:
+      - "Failover"
+      summary: "Cancel a failover"
+      description: "Cancels a running failover or switchover before promotion. The primary continues in a new epoch."
+      operationId: "cancelFailover"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/failover/pause:
+    post:
+      tags:
+      - "Failover"
+      summary: "Pause automatic failover"
+      description: "Running and manual failovers are not affected."
+      operationId: "pauseAutomaticFailover"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PauseRequest"
+            example:
+              reason: "Network maintenance"
+        required: true
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/failover/resume:
+    post:
+      tags:
+      - "Failover"
+      summary: "Resume automatic failover"
+      operationId: "resumeAutomaticFailover"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/fault:
+    get:
+      tags:
+      - "Traffic"
+      summary: "Get the injected fault"
+      operationId: "getInjectedFault"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      responses:
+        "200":
+          description: "The active fault"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Fault"
+        "204":
+          description: "No active fault"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Traffic"
+      summary: "Inject a fault"
+      description: "Gateways delay or fail a percentage of the cluster's requests without ejecting nodes. The fault replaces any previous one and expires even if the control plane is down."
+      operationId: "injectFault"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FaultRequest"
+            example:
+              delay: "200ms"
+              percent: 10
+              for: "1m"
+        required: true
+      responses:
+        "200":
+          description: "The active fault"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Fault"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Traffic"
+      summary: "Remove the injected fault"
+      operationId: "removeInjectedFault"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Removed"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/clusters/{id}/nodes/{node}/reinitialise:
+    post:
+      tags:
+      - "PostgreSQL"
+      summary: "Reinitialize a standby"
+      description: "Replaces its data with a clone of the primary and retains the old data temporarily. Follow progress in `servicing.clones` of the primary state."
+      operationId: "reinitializeStandby"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - name: "node"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "db-3"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReinitialiseRequest"
+            example:
+              reason: "Checksum failure"
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/parameters:
+    get:
+      tags:
+      - "PostgreSQL"
+      summary: "Get parameter status"
+      description: "Compares the declared PostgreSQL parameters with those on each server."
+      operationId: "getParameterStatus"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ParametersView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/primary:
+    get:
+      tags:
+      - "Failover"
+      summary: "Get primary state"
+      operationId: "getPrimaryState"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/publication:
+    get:
+      tags:
+      - "Failover"
+      summary: "Get published endpoints"
+      description: "Queries each DNS or Kubernetes target and compares it with the desired endpoints."
+      operationId: "getPublishedEndpoints"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublicationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/reload:
+    post:
+      tags:
+      - "PostgreSQL"
+      summary: "Reload configuration files"
+      description: "Reloads PostgreSQL on every node and reports rejected settings and those that require a restart."
+      operationId: "reloadConfigurationFiles"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReloadView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/replication:
+    get:
+      tags:
+      - "Failover"
+      summary: "Get replication lag"
+      description: "Queries every agent of a PostgreSQL cluster."
+      operationId: "getReplicationLag"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReplicationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/rolling-restart:
+    post:
+      tags:
+      - "Operations"
+      summary: "Start a rolling restart"
+      description: "Drains, restarts, checks and enables the nodes in turn, and stops at the first that does not recover. Without a restart hook, an operator restarts and confirms each node. PostgreSQL clusters restart standbys first and the primary last."
+      operationId: "startRollingRestart"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      - name: "force"
+        in: "query"
+        description: "Proceeds with too few serving nodes. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RollingRestartRequest"
+            example:
+              maxUnavailable: 1
+              reason: "Kernel update"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/spares:
+    get:
+      tags:
+      - "Spares"
+      summary: "Get spare status"
+      description: "Past activations are listed at `/api/v1/failovers`."
+      operationId: "getSpareStatus"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "pool"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SparesView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/spares/pause:
+    post:
+      tags:
+      - "Spares"
+      summary: "Pause spare activation"
+      description: "Stops activating and releasing spares. Active spares and activations in progress continue."
+      operationId: "pauseSpareActivation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "pool"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PauseRequest"
+            example:
+              reason: "Network maintenance"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/clusters/pool {\"spares\": {}, \"nodes\": [ {\"id\": \"pool-1\", \"region\": \"local\", \"zone\": \"a\", \"address\": \"127.0.0.1:8081\"}, {\"id\": \"pool-2\", \"region\": \"local\", \"zone\": \"b\", \"address\": \"127.0.0.1:8082\", \"spare\": true}]}\n```"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SparesView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/spares/resume:
+    post:
+      tags:
+      - "Spares"
+      summary: "Resume spare activation"
+      operationId: "resumeSpareActivation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "pool"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SparesView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/switchover:
+    post:
+      tags:
+      - "Failover"
+      summary: "Start a switchover"
+      description: "Shuts the primary down cleanly and promotes a standby that has all of its WAL. With `at`, starts at that time if it can within a minute and failover is not paused."
+      operationId: "startSwitchover"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SwitchoverRequest"
+            example:
+              reason: "Planned maintenance"
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/switchover/cancel:
+    post:
+      tags:
+      - "Failover"
+      summary: "Cancel a scheduled switchover"
+      description: "Use `/failover/cancel` for a switchover that has started."
+      operationId: "cancelScheduledSwitchover"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/deployments:
+    get:
+      tags:
+      - "Deployments"
+      summary: "List deployments"
+      description: "With `application`, returns its deployments, newest first. Otherwise returns the latest deployment of each application."
+      operationId: "listDeployments"
+      parameters:
+      - name: "application"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by application ID."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageDeploymentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    post:
+      tags:
+      - "Deployments"
+      summary: "Start a deployment"
+      description: "Deploys a release to all regions of the application. Only one deployment per application runs at a time."
+      operationId: "startDeployment"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentRequest"
+            example:
+              application: "shop"
+              release:
+                version: "1.4.2"
+                artifact:
+                  url: "https://files.example.com/shop-1.4.2.jar"
+                  sha256: "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                command:
+                - "java"
+                - "-jar"
+                - "{artifact}"
+                - "--server.port={port}"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\n```"
+      responses:
+        "202":
+          description: "Started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/deployments/{id}:
+    get:
+      tags:
+      - "Deployments"
+      summary: "Get a deployment"
+      operationId: "getDeployment"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Deployment ID, returned when the deployment starts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/deployments/{id}/abort:
+    post:
+      tags:
+      - "Deployments"
+      summary: "Abort a deployment"
+      description: "Rolls back every region, immediately where the old instances are still running."
+      operationId: "abortDeployment"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Deployment ID, returned when the deployment starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Smoke tests failed"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\n```"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/deployments/{id}/pause:
+    post:
+      tags:
+      - "Deployments"
+      summary: "Pause a deployment"
+      operationId: "pauseDeployment"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Deployment ID, returned when the deployment starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Investigating errors"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\n```"
+      responses:
+        "202":
+          description: "Paused"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/deployments/{id}/promote:
+    post:
+      tags:
+      - "Deployments"
+      summary: "Promote a deployment"
+      description: "Ends the current hold or scale-down delay and grants any pending approval."
+      operationId: "promoteDeployment"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Deployment ID, returned when the deployment starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Smoke tests passed"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\n```"
+      responses:
+        "202":
+          description: "Promoted; the next step starts when its instances are ready"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/deployments/{id}/resume:
+    post:
+      tags:
+      - "Deployments"
+      summary: "Resume a deployment"
+      description: "Continues a paused or halted deployment. A failed region stays on its previous release."
+      operationId: "resumeDeployment"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Deployment ID, returned when the deployment starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Errors were unrelated"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/hosts/host-1 {\"region\": \"local\", \"zone\": \"a\", \"agent\": \"127.0.0.1:9411\"}\nPUT /api/v1/clusters/shop {}\nPUT /api/v1/applications/shop {\"regions\": {\"local\": {\"nodes\": 1}}}\nPOST /api/v1/deployments {\"application\": \"shop\", \"release\": {\"version\": \"1.0\", \"command\": [\"{artifact}\"], \"artifact\": {\"url\": \"https://files.example.com/shop\", \"sha256\": \"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08\"}}}\nPOST /api/v1/deployments/{id}/pause {}\n```"
+      responses:
+        "202":
+          description: "Resumed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeploymentView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/evacuations:
+    get:
+      tags:
+      - "Evacuations"
+      summary: "List evacuations"
+      description: "Sorted by ID."
+      operationId: "listEvacuations"
+      parameters:
+      - name: "region"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by region ID."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageEvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/evacuations/{id}:
+    get:
+      tags:
+      - "Evacuations"
+      summary: "Get an evacuation"
+      operationId: "getEvacuation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Evacuation ID, returned when the evacuation starts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/evacuations/{id}/abort:
+    post:
+      tags:
+      - "Evacuations"
+      summary: "Abort an evacuation"
+      description: "Restores all traffic at once. For a fully evacuated region, fail back instead."
+      operationId: "abortEvacuation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Evacuation ID, returned when the evacuation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Repair postponed"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"hold\": \"10m\"}}\n```"
+      responses:
+        "202":
+          description: "Aborted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/evacuations/{id}/pause:
+    post:
+      tags:
+      - "Evacuations"
+      summary: "Pause an evacuation"
+      description: "Also suspends the automatic failback of a failed region."
+      operationId: "pauseEvacuation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Evacuation ID, returned when the evacuation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Investigating latency"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"hold\": \"10m\"}}\n```"
+      responses:
+        "202":
+          description: "Paused"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/evacuations/{id}/resume:
+    post:
+      tags:
+      - "Evacuations"
+      summary: "Resume an evacuation"
+      operationId: "resumeEvacuation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Evacuation ID, returned when the evacuation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Latency is normal"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"hold\": \"10m\"}}\n```"
+      responses:
+        "202":
+          description: "Resumed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/evacuations/{id}/return:
+    post:
+      tags:
+      - "Evacuations"
+      summary: "Fail back to a region"
+      description: "Restores traffic in stages while the region is healthy. Primaries do not move back."
+      operationId: "failBackToRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Evacuation ID, returned when the evacuation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Repair completed"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"stages\": [100], \"hold\": \"0s\"}}\n```"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/failovers:
+    get:
+      tags:
+      - "Failover"
+      summary: "List failovers"
+      description: "Returns up to a few hundred failovers, switchovers and spare activations from the journal, newest first."
+      operationId: "listFailovers"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Cursor from `next` of the previous page."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageFailoverReport"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/failovers/pause:
+    get:
+      tags:
+      - "Failover"
+      summary: "Get the global pause"
+      operationId: "getGlobalPause"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PauseView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    post:
+      tags:
+      - "Failover"
+      summary: "Pause failover globally"
+      description: "Disables automatic failover in all clusters, including future ones. Running and manual failovers are not affected."
+      operationId: "pauseFailoverGlobally"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PauseRequest"
+            example:
+              reason: "Network maintenance"
+        required: true
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PauseView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/failovers/resume:
+    post:
+      tags:
+      - "Failover"
+      summary: "Resume failover globally"
+      description: "Clusters that were paused individually stay paused."
+      operationId: "resumeFailoverGlobally"
+      parameters:
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PauseView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/failovers/{id}:
+    get:
+      tags:
+      - "Failover"
+      summary: "Get a failover report"
+      description: "Includes phase durations, the write outage, data loss, consistency checks and how former primaries rejoined."
+      operationId: "getFailoverReport"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+        description: "Failover ID, from the list of failovers."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FailoverReport"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/gateway/clusters/{id}:
+    get:
+      tags:
+      - "Gateway"
+      summary: "Get cluster concurrency"
+      operationId: "getClusterConcurrency"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GatewayClusterView"
+    x-service: "gateway-service"
+  /api/v1/gateway/clusters/{id}/nodes:
+    get:
+      tags:
+      - "Gateway"
+      summary: "Get traffic by node"
+      operationId: "getTrafficByNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/NodeTrafficView"
+    x-service: "gateway-service"
+  /api/v1/gateway/nodes:
+    get:
+      tags:
+      - "Gateway"
+      summary: "List node routing states"
+      description: "Sorted by ID."
+      operationId: "listNodeRoutingStates"
+      parameters:
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+        description: "Maximum number of items per page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageGatewayNodeView"
+    x-service: "gateway-service"
+  /api/v1/gateway/nodes/{id}:
+    get:
+      tags:
+      - "Gateway"
+      summary: "Get node routing state"
+      operationId: "getNodeRoutingState"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GatewayNodeView"
+    x-service: "gateway-service"
+  /api/v1/gateway/traffic:
+    get:
+      tags:
+      - "Gateway"
+      summary: "Get traffic by region"
+      operationId: "getTrafficByRegion"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/GatewayTrafficView"
+    x-service: "gateway-service"
+  /api/v1/hosts:
+    get:
+      tags:
+      - "Hosts"
+      summary: "List hosts"
+      description: "Sorted by ID."
+      operationId: "listHosts"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageHostView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/hosts/{id}:
+    get:
+      tags:
+      - "Hosts"
+      summary: "Get a host"
+      operationId: "getHost"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Host ID."
+        example: "host-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HostView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Hosts"
+      summary: "Create or replace a host"
+      description: "To empty a host, set its capacity to 0 and deploy its applications again."
+      operationId: "putHost"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Host ID."
+        example: "host-1"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/HostDeclaration"
+            example:
+              region: "local"
+              zone: "a"
+              agent: "127.0.0.1:9411"
+              capacity: 10
+        required: true
+      responses:
+        "200":
+          description: "The updated host"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HostView"
+        "201":
+          description: "The new host"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HostView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Hosts"
+      summary: "Delete a host"
+      description: "Rejected until the host reports that its instances have stopped. Use `force` for a host that is permanently lost."
+      operationId: "deleteHost"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Host ID."
+        example: "host-1"
+      - name: "force"
+        in: "query"
+        description: "Deletes without waiting for the host. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/journal:
+    get:
+      tags:
+      - "Journal"
+      summary: "List events"
+      description: "Returns the newest events first."
+      operationId: "listEvents"
+      parameters:
+      - name: "type"
+        in: "query"
+        description: "Filters by event type. Repeatable."
+        required: false
+        schema:
+          type: "array"
+          items:
+            type: "string"
+            enum:
+            - "REGION_DECLARED"
+            - "REGION_DELETED"
+            - "CLUSTER_DECLARED"
+            - "CLUSTER_DELETED"
+            - "NODE_DECLARED"
+            - "NODE_DELETED"
+            - "NODE_ADMIN_STATE_CHANGED"
+            - "NODE_SYNCHRONISED"
+            - "NODE_BECAME_HEALTHY"
+            - "NODE_BECAME_DEGRADED"
+            - "NODE_BECAME_UNHEALTHY"
+            - "NODE_HEALTH_BECAME_UNKNOWN"
+            - "OBSERVER_BECAME_ISOLATED"
+            - "OBSERVER_REJOINED"
+            - "OBSERVER_LOST"
+            - "OPERATION_STARTED"
+            - "OPERATION_STEP_STARTED"
+            - "OPERATION_STEP_COMPLETED"
+            - "OPERATION_STEP_FAILED"
+            - "OPERATION_WAITS_FOR_OPERATOR"
+            - "OPERATION_CANCEL_REQUESTED"
+            - "OPERATION_SUCCEEDED"
+            - "OPERATION_FAILED"
+            - "OPERATION_CANCELLED"
+            - "PRIMARY_APPOINTED"
+            - "PRIMARY_SUSPECTED"
+            - "PRIMARY_TRUSTED"
+            - "PRIMARY_STOPPED"
+            - "PRIMARY_RESTARTED"
+            - "FAILOVER_STARTED"
+            - "FAILOVER_PROMOTING"
+            - "PRIMARY_CHANGED"
+            - "FAILOVER_VERIFYING"
+            - "FAILOVER_RECOVERING"
+            - "FAILOVER_COMPLETED"
+            - "FAILOVER_CANCELLED"
+            - "FAILOVER_GIVEN_UP"
+            - "FAILOVER_BLOCKED"
+            - "FAILOVER_REFUSED"
+            - "FAILOVERS_ACKNOWLEDGED"
+            - "FAILOVER_PAUSED"
+            - "FAILOVER_RESUMED"
+            - "SWITCHOVER_SCHEDULED"
+            - "SWITCHOVER_UNSCHEDULED"
+            - "REPLICATION_CHANGED"
+            - "NODE_CLONED"
+            - "ENDPOINTS_PUBLISHED"
+            - "ENDPOINTS_WITHDRAWN"
+            - "PUBLICATION_FAILED"
+            - "PUBLICATION_RECOVERED"
+            - "NODE_CLONE_ORDERED"
+            - "NODE_RESTART_ORDERED"
+            - "NODE_RESTARTED"
+            - "NODE_RESTART_GIVEN_UP"
+            - "PARAMETERS_ROLLOUT_STARTED"
+            - "PARAMETERS_ROLLED_OUT"
+            - "PARAMETERS_REFUSED"
+            - "FILES_RELOADED"
+            - "LOSS_DETERMINED"
+            - "FORMER_PRIMARY_REJOINED"
+            - "CONSISTENCY_CHECKED"
+            - "CONSISTENCY_CHECK_FAILED"
+            - "HOOK_CALLED"
+            - "HOOK_FAILED"
+            - "SPARE_ACTIVATED"
+            - "SPARE_RELEASED"
+            - "NODE_REJOINED"
+            - "SPARES_EXHAUSTED"
+            - "SPARES_SUFFICIENT"
+            - "FAULT_INJECTED"
+            - "FAULT_ENDED"
+            - "CACHE_PURGED"
+            - "ROUTING_CONTROL_CHANGED"
+            - "SAFETY_RULE_DECLARED"
+            - "SAFETY_RULE_DELETED"
+            - "STANDBY_CATCHES_UP"
+            - "HOST_DECLARED"
+            - "HOST_DELETED"
+            - "APPLICATION_DECLARED"
+            - "APPLICATION_DELETED"
+            - "DEPLOYMENT_STARTED"
+            - "DEPLOYMENT_CHANGED"
+            - "DEPLOYMENT_SUCCEEDED"
+            - "DEPLOYMENT_FAILED"
+            - "DEPLOYMENT_ABORTED"
+            - "INSTANCES_CHANGED"
+            - "REGION_FAILED"
+            - "REGION_KEPT"
+            - "EVACUATION_STARTED"
+            - "EVACUATION_CHANGED"
+            - "EVACUATION_ENDED"
+            - "NODES_DISCOVERED"
+            - "UNKNOWN"
+          uniqueItems: true
+      - name: "region"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by region ID."
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+      - name: "node"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by node ID."
+      - name: "actor"
+        in: "query"
+        description: "Filters by the user or service that caused the event."
+        required: false
+        schema:
+          type: "string"
+      - name: "from"
+        in: "query"
+        description: "Earliest event time, inclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "to"
+        in: "query"
+        description: "Latest event time, exclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Returns events older than this revision. Use `next` of the previous page."
+        required: false
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageJournalEventView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/journal/stream:
+    get:
+      tags:
+      - "Journal"
+      summary: "Stream events"
+      description: "Sends server-sent events named `journal`, with the revision as ID. Resume with `Last-Event-ID` or `after`; otherwise the stream starts now. A `gap` event reports pruned events. The server closes the stream periodically. Use `curl -N`, because Swagger UI cannot display streams."
+      operationId: "streamEvents"
+      parameters:
+      - name: "type"
+        in: "query"
+        description: "Filters by event type. Repeatable."
+        required: false
+        schema:
+          type: "array"
+          items:
+            type: "string"
+            enum:
+            - "REGION_DECLARED"
+            - "REGION_DELETED"
+            - "CLUSTER_DECLARED"
+            - "CLUSTER_DELETED"
+            - "NODE_DECLARED"
+            - "NODE_DELETED"
+            - "NODE_ADMIN_STATE_CHANGED"
+            - "NODE_SYNCHRONISED"
+            - "NODE_BECAME_HEALTHY"
+            - "NODE_BECAME_DEGRADED"
+            - "NODE_BECAME_UNHEALTHY"
+            - "NODE_HEALTH_BECAME_UNKNOWN"
+            - "OBSERVER_BECAME_ISOLATED"
+            - "OBSERVER_REJOINED"
+            - "OBSERVER_LOST"
+            - "OPERATION_STARTED"
+            - "OPERATION_STEP_STARTED"
+            - "OPERATION_STEP_COMPLETED"
+            - "OPERATION_STEP_FAILED"
+            - "OPERATION_WAITS_FOR_OPERATOR"
+            - "OPERATION_CANCEL_REQUESTED"
+            - "OPERATION_SUCCEEDED"
+            - "OPERATION_FAILED"
+            - "OPERATION_CANCELLED"
+            - "PRIMARY_APPOINTED"
+            - "PRIMARY_SUSPECTED"
+            - "PRIMARY_TRUSTED"
+            - "PRIMARY_STOPPED"
+            - "PRIMARY_RESTARTED"
+            - "FAILOVER_STARTED"
+            - "FAILOVER_PROMOTING"
+            - "PRIMARY_CHANGED"
+            - "FAILOVER_VERIFYING"
+            - "FAILOVER_RECOVERING"
+            - "FAILOVER_COMPLETED"
+            - "FAILOVER_CANCELLED"
+            - "FAILOVER_GIVEN_UP"
+            - "FAILOVER_BLOCKED"
+            - "FAILOVER_REFUSED"
+            - "FAILOVERS_ACKNOWLEDGED"
+            - "FAILOVER_PAUSED"
+            - "FAILOVER_RESUMED"
+            - "SWITCHOVER_SCHEDULED"
+            - "SWITCHOVER_UNSCHEDULED"
+            - "REPLICATION_CHANGED"
+            - "NODE_CLONED"
+            - "ENDPOINTS_PUBLISHED"
+            - "ENDPOINTS_WITHDRAWN"
+            - "PUBLICATION_FAILED"
+            - "PUBLICATION_RECOVERED"
+            - "NODE_CLONE_ORDERED"
+            - "NODE_RESTART_ORDERED"
+            - "NODE_RESTARTED"
+            - "NODE_RESTART_GIVEN_UP"
+            - "PARAMETERS_ROLLOUT_STARTED"
+            - "PARAMETERS_ROLLED_OUT"
+            - "PARAMETERS_REFUSED"
+            - "FILES_RELOADED"
+            - "LOSS_DETERMINED"
+            - "FORMER_PRIMARY_REJOINED"
+            - "CONSISTENCY_CHECKED"
+            - "CONSISTENCY_CHECK_FAILED"
+            - "HOOK_CALLED"
+            - "HOOK_FAILED"
+            - "SPARE_ACTIVATED"
+            - "SPARE_RELEASED"
+            - "NODE_REJOINED"
+            - "SPARES_EXHAUSTED"
+            - "SPARES_SUFFICIENT"
+            - "FAULT_INJECTED"
+            - "FAULT_ENDED"
+            - "CACHE_PURGED"
+            - "ROUTING_CONTROL_CHANGED"
+            - "SAFETY_RULE_DECLARED"
+            - "SAFETY_RULE_DELETED"
+            - "STANDBY_CATCHES_UP"
+            - "HOST_DECLARED"
+            - "HOST_DELETED"
+            - "APPLICATION_DECLARED"
+            - "APPLICATION_DELETED"
+            - "DEPLOYMENT_STARTED"
+            - "DEPLOYMENT_CHANGED"
+            - "DEPLOYMENT_SUCCEEDED"
+            - "DEPLOYMENT_FAILED"
+            - "DEPLOYMENT_ABORTED"
+            - "INSTANCES_CHANGED"
+            - "REGION_FAILED"
+            - "REGION_KEPT"
+            - "EVACUATION_STARTED"
+            - "EVACUATION_CHANGED"
+            - "EVACUATION_ENDED"
+            - "NODES_DISCOVERED"
+            - "UNKNOWN"
+          uniqueItems: true
+      - name: "region"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by region ID."
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+      - name: "node"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by node ID."
+      - name: "actor"
+        in: "query"
+        description: "Filters by the user or service that caused the event."
+        required: false
+        schema:
+          type: "string"
+      - name: "from"
+        in: "query"
+        description: "Earliest event time, inclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "to"
+        in: "query"
+        description: "Latest event time, exclusive (RFC 3339)."
+        required: false
+        schema:
+          type: "string"
+          format: "date-time"
+      - name: "Last-Event-ID"
+        in: "header"
+        required: false
+        schema:
+          type: "integer"
+          format: "int64"
+        description: "Revision of the last event received. The stream resumes after it."
+      - name: "after"
+        in: "query"
+        description: "Starts after this revision."
+        required: false
+        schema:
+          type: "integer"
+          format: "int64"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/JournalEventView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/nodes:
+    get:
+      tags:
+      - "Nodes"
+      summary: "List nodes"
+      description: "Sorted by ID."
+      operationId: "listNodes"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+      - name: "region"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by region ID."
+      - name: "zone"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by zone ID."
+      - name: "adminState"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+        description: "Filters by administrative state."
+      - name: "health"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+        description: "Filters by health verdict."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageNodeView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/nodes/{id}:
+    get:
+      tags:
+      - "Nodes"
+      summary: "Get a node"
+      operationId: "getNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Nodes"
+      summary: "Create or replace a node"
+      description: "A new or moved node receives traffic after it passes its health check and synchronization hook. Taking the last serving node out of service requires `force`."
+      operationId: "putNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-5"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeDeclaration"
+            example:
+              cluster: "sample"
+              region: "local"
+              zone: "a"
+              address: "127.0.0.1:8085"
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/NodeDeclaration"
+            example: "cluster: \"sample\"\nregion: \"local\"\nzone: \"a\"\naddress: \"127.0.0.1:8085\"\n"
+        required: true
+      responses:
+        "200":
+          description: "The updated node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+        "201":
+          description: "The new node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Nodes"
+      summary: "Delete a node"
+      description: "In-flight requests continue; drain the node first to wait for them. Deleting the last serving node requires `force`."
+      operationId: "deleteNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-5"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    patch:
+      tags:
+      - "Nodes"
+      summary: "Update a node"
+      description: "Applies a JSON merge patch (RFC 7396) to the declaration."
+      operationId: "updateNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "reason"
+        in: "query"
+        description: "Reason, required with `force`."
+        required: false
+        schema:
+          type: "string"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/merge-patch+json:
+            schema:
+              $ref: "#/components/schemas/NodeDeclaration"
+            example:
+              weight: 5
+        required: true
+      responses:
+        "200":
+          description: "The updated node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/nodes/{id}/admin-state:
+    put:
+      tags:
+      - "Nodes"
+      summary: "Set node admin state"
+      description: "Takes effect immediately. Use the drain, maintenance and enable operations to track completion. A node that leaves `MAINTENANCE` synchronizes again. Taking the last serving node out of service requires `force`."
+      operationId: "setNodeAdminState"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AdminStateRequest"
+            example:
+              adminState: "DRAINING"
+              reason: "Disk replacement"
+        required: true
+      responses:
+        "200":
+          description: "The updated node"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/nodes/{id}/drain:
+    post:
+      tags:
+      - "Operations"
+      summary: "Drain a node"
+      description: "Stops new requests and waits for in-flight requests. On timeout, completes and reports how many remained."
+      operationId: "drainNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeOperationRequest"
+            example:
+              timeout: "30s"
+              reason: "Disk replacement"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/nodes/{id}/enable:
+    post:
+      tags:
+      - "Operations"
+      summary: "Enable a node"
+      description: "The operation completes when the node receives traffic."
+      operationId: "enableNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeOperationRequest"
+            example:
+              reason: "Disk replaced"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/nodes/{id}/health:
+    get:
+      tags:
+      - "Health"
+      summary: "Get node health"
+      description: "Returns the verdict, the decision rule and the evidence of each observer."
+      operationId: "getNodeHealth"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodeHealthView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/heartbeat:
+    put:
+      tags:
+      - "Health"
+      summary: "Send a node heartbeat"
+      description: "For clusters whose `check.type` is `HEARTBEAT`. Retry on 503."
+      operationId: "sendNodeHeartbeat"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "204":
+          description: "No Content"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/hints:
+    post:
+      tags:
+      - "Health"
+      summary: "Report failing requests"
+      description: "The observer that receives the hint checks the node immediately, at most once per second. A hint alone never changes a verdict."
+      operationId: "reportFailingRequests"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "202":
+          description: "Accepted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/maintenance:
+    post:
+      tags:
+      - "Operations"
+      summary: "Start node maintenance"
+      description: "Drains the node and takes it out of service."
+      operationId: "startNodeMaintenance"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even for the last serving node. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NodeOperationRequest"
+            example:
+              reason: "Disk replacement"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/nodes/{id}/probe:
+    post:
+      tags:
+      - "Health"
+      summary: "Probe a node"
+      description: "Runs the health check now. The result counts as a regular check if the observer is assigned to the node."
+      operationId: "probeNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "node-1"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProbeResult"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/nodes/{id}/restart:
+    post:
+      tags:
+      - "Operations"
+      summary: "Restart a database node"
+      description: "Waits until the cluster can tolerate it, restarts PostgreSQL and waits for replication. By default, a primary switches over first."
+      operationId: "restartDatabaseNode"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Node ID."
+        example: "db-3"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if writes will block. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ServerRestartRequest"
+            example:
+              primary: "SWITCHOVER"
+              reason: "Apply shared_buffers"
+      responses:
+        "200":
+          description: "Dry run: the planned steps"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationPlanView"
+        "202":
+          description: "Started; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "operation-in-progress, last-healthy-node, node-is-primary, cluster-not-ready or wrong-kind-of-cluster"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/observers:
+    get:
+      tags:
+      - "Health"
+      summary: "List observers"
+      operationId: "listObservers"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                type: "array"
+                items:
+                  $ref: "#/components/schemas/ObserverView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "health-service"
+  /api/v1/operations:
+    get:
+      tags:
+      - "Operations"
+      summary: "List operations"
+      description: "Returns the most recently changed first."
+      operationId: "listOperations"
+      parameters:
+      - name: "cluster"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Filters by cluster ID."
+      - name: "state"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "WAITING_FOR_OPERATOR"
+          - "CANCELLING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "CANCELLED"
+        description: "Filters by state."
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        description: "Cursor from `next` of the previous page."
+        required: false
+        schema:
+          type: "string"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/operations/{id}:
+    get:
+      tags:
+      - "Operations"
+      summary: "Get an operation"
+      operationId: "getOperation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the operation starts."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/operations/{id}/cancel:
+    post:
+      tags:
+      - "Operations"
+      summary: "Cancel an operation"
+      description: "A draining node is enabled again, and a restarting node is returned to service first. No further nodes are changed."
+      operationId: "cancelOperation"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the operation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/operations/{id}/confirm:
+    post:
+      tags:
+      - "Operations"
+      summary: "Confirm a manual restart"
+      description: "A rolling restart without a restart hook waits for this after each node."
+      operationId: "confirmManualRestart"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          format: "uuid"
+        description: "Operation ID, returned when the operation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConfirmRequest"
+            example:
+              node: "pool-1"
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/clusters/pool {\"spares\": {}, \"nodes\": [ {\"id\": \"pool-1\", \"region\": \"local\", \"zone\": \"a\", \"address\": \"127.0.0.1:8081\"}, {\"id\": \"pool-2\", \"region\": \"local\", \"zone\": \"b\", \"address\": \"127.0.0.1:8082\", \"spare\": true}]}\nPOST /api/v1/clusters/pool/rolling-restart?force=true {\"nodes\": [\"pool-1\"], \"reason\": \"Kernel update\"}\n```"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/region-matrix:
+    get:
+      tags:
+      - "Regions"
+      summary: "Get the region matrix"
+      description: "Shows latency, reachability and replication lag between regions."
+      operationId: "getRegionMatrix"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionMatrixView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/regions:
+    get:
+      tags:
+      - "Regions"
+      summary: "List regions"
+      description: "Sorted by ID."
+      operationId: "listRegions"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageRegionView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/regions/{id}:
+    get:
+      tags:
+      - "Regions"
+      summary: "Get a region"
+      operationId: "getRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Regions"
+      summary: "Create or replace a region"
+      operationId: "putRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "backup"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RegionDeclaration"
+            example:
+              displayName: "Backup site"
+              zones:
+              - "a"
+              - "b"
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/RegionDeclaration"
+            example: "displayName: \"Backup site\"\nzones:\n- \"a\"\n- \"b\"\n"
+        required: true
+      responses:
+        "200":
+          description: "The updated region"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+        "201":
+          description: "The new region"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Regions"
+      summary: "Delete a region"
+      description: "Rejected if the region has nodes or hosts, a safety rule covers it, or all other regions are off."
+      operationId: "deleteRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "backup"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    patch:
+      tags:
+      - "Regions"
+      summary: "Update a region"
+      description: "Applies a JSON merge patch (RFC 7396) to the declaration."
+      operationId: "updateRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/merge-patch+json:
+            schema:
+              $ref: "#/components/schemas/RegionDeclaration"
+            example:
+              labels:
+                provider: "on-premises"
+        required: true
+      responses:
+        "200":
+          description: "The updated region"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/regions/{region}/evacuations:
+    post:
+      tags:
+      - "Evacuations"
+      summary: "Evacuate a region"
+      description: "Moves traffic to the other regions in stages, while they are healthy and have capacity, and switches database primaries over. A dry run shows the impact."
+      operationId: "evacuateRegion"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "backup"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EvacuationRequest"
+            example:
+              plan:
+                stages:
+                - 10
+                - 50
+                - 100
+                hold: "2m"
+              reason: "Cooling repair"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\n```"
+      responses:
+        "202":
+          description: "Started"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/regions/{region}/health:
+    get:
+      tags:
+      - "Evacuations"
+      summary: "Get region health"
+      description: "Includes the estimated impact of losing the region."
+      operationId: "getRegionHealth"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegionHealthView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/routing-controls:
+    get:
+      tags:
+      - "Routing controls"
+      summary: "List routing controls"
+      description: "Each region has a control, as does each cluster in each region where it has nodes. The ETag covers all controls."
+      operationId: "listRoutingControls"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageRoutingControlView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    patch:
+      tags:
+      - "Routing controls"
+      summary: "Set several routing controls"
+      description: "Applies all changes atomically. Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
+      operationId: "setSeveralRoutingControls"
+      parameters:
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "override"
+        in: "query"
+        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "array"
+          default: []
+          items:
+            type: "string"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          uniqueItems: true
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RoutingControlsRequest"
+            example:
+              controls:
+              - id: "local"
+                state: "ON"
+              - id: "local/sample"
+                state: "ON"
+              reason: "Maintenance completed"
+        required: true
+      responses:
+        "200":
+          description: "The updated controls"
+          content:
+            application/json:
+              schema:
+                type: "object"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/routing-controls/{region}:
+    get:
+      tags:
+      - "Routing controls"
+      summary: "Get a region routing control"
+      operationId: "getRegionRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Routing controls"
+      summary: "Set a region routing control"
+      description: "Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
+      operationId: "setRegionRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "override"
+        in: "query"
+        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "array"
+          default: []
+          items:
+            type: "string"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          uniqueItems: true
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RoutingControlRequest"
+            example:
+              state: "ON"
+              reason: "Maintenance completed"
+        required: true
+      responses:
+        "200":
+          description: "The updated control"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/routing-controls/{region}/{cluster}:
+    get:
+      tags:
+      - "Routing controls"
+      summary: "Get a cluster routing control"
+      operationId: "getClusterRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      - name: "cluster"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Routing controls"
+      summary: "Set a cluster routing control"
+      description: "Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes continue. Rejected if it violates a safety rule or leaves a cluster without a serving node."
+      operationId: "setClusterRoutingControl"
+      parameters:
+      - name: "region"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Region ID."
+        example: "local"
+      - name: "cluster"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "sample"
+      - name: "force"
+        in: "query"
+        description: "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "boolean"
+          default: false
+      - name: "override"
+        in: "query"
+        description: "IDs of safety rules to bypass. Requires the `admin` scope and a reason."
+        required: false
+        schema:
+          type: "array"
+          default: []
+          items:
+            type: "string"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          uniqueItems: true
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RoutingControlRequest"
+            example:
+              state: "ON"
+              reason: "Maintenance completed"
+        required: true
+      responses:
+        "200":
+          description: "The updated control"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RoutingControlView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/safety-rules:
+    get:
+      tags:
+      - "Safety rules"
+      summary: "List safety rules"
+      description: "Includes the built-in rule. Sorted by ID."
+      operationId: "listSafetyRules"
+      parameters:
+      - name: "limit"
+        in: "query"
+        required: false
+        schema:
+          type: "integer"
+          format: "int32"
+          default: 100
+          maximum: 1000
+          minimum: 1
+        description: "Maximum number of items per page."
+      - name: "after"
+        in: "query"
+        required: false
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cursor from `next` of the previous page."
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageSafetyRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/safety-rules/{id}:
+    get:
+      tags:
+      - "Safety rules"
+      summary: "Get a safety rule"
+      operationId: "getSafetyRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Safety rule ID."
+        example: "change-window"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    put:
+      tags:
+      - "Safety rules"
+      summary: "Create or replace a safety rule"
+      description: "The rule is checked in the same transaction as each change to its routing controls. A rule on a cluster's control also applies to the control of that region."
+      operationId: "putSafetyRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Safety rule ID."
+        example: "change-window"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SafetyRuleDeclaration"
+            example:
+              controls:
+              - "local/sample"
+              masterSwitch: "ON"
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/SafetyRuleDeclaration"
+            example: "controls:\n- \"local/sample\"\nmasterSwitch: \"ON\"\n"
+        required: true
+      responses:
+        "200":
+          description: "The updated rule"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+        "201":
+          description: "The new rule"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    delete:
+      tags:
+      - "Safety rules"
+      summary: "Delete a safety rule"
+      operationId: "deleteSafetyRule"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Safety rule ID."
+        example: "change-window"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "204":
+          description: "Deleted"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/safety-rules/{id}/master-switch:
+    put:
+      tags:
+      - "Safety rules"
+      summary: "Set a master switch"
+      description: "The rule's routing controls can change only while the switch is on."
+      operationId: "setMasterSwitch"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Safety rule ID."
+        example: "change-window"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MasterSwitchRequest"
+            example:
+              state: "OFF"
+              reason: "Change freeze"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/safety-rules/change-window {\"controls\": [\"local/sample\"], \"masterSwitch\": \"ON\"}\n```"
+      responses:
+        "200":
+          description: "The updated rule"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SafetyRuleView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
+  /api/v1/status:
+    get:
+      tags:
+      - "Status"
+      summary: "Get system status"
+      description: "Returns regions, clusters and nodes as this gateway sees them."
+      operationId: "getSystemStatus"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StatusView"
+    x-service: "gateway-service"
+  /api/v1/status/stream:
+    get:
+      tags:
+      - "Status"
+      summary: "Stream system status"
+      description: "Sends the full status as a server-sent event on connection and after changes, at most five times per second. Use `curl -N`, because Swagger UI cannot display streams."
+      operationId: "streamSystemStatus"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/StatusView"
+    x-service: "gateway-service"
+components:
+  securitySchemes:
+    bearer:
+      type: "http"
+      scheme: "bearer"
+      description: "A token with the `read`, `operate` or `admin` scope."
+  parameters:
+    Idempotency-Key:
+      name: "Idempotency-Key"
+      in: "header"
+      description: "Unique key. Repeating a request with the same key has no further effect."
+      schema:
+        type: "string"
+        maxLength: 255
+        minLength: 1
+    If-Match:
+      name: "If-Match"
+      in: "header"
+      description: "Applies the change only if this ETag, including its quotes, is current."
+      schema:
+        type: "string"
+    If-None-Match:
+      name: "If-None-Match"
+      in: "header"
+      description: "Set to `*` to fail if the resource already exists."
+      schema:
+        type: "string"
+    dryRun:
+      name: "dryRun"
+      in: "query"
+      description: "Validates and previews the change without applying it. Defaults to `false`."
+      schema:
+        type: "boolean"
+  responses:
+    Problem400:
+      description: "Malformed request; `errors` identifies the parameter, header or field"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem401:
+      description: "No valid bearer token"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem403:
+      description: "The token lacks the required scope"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem404:
+      description: "Resource not found"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem409:
+      description: "Conflict with the current state"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem412:
+      description: "The If-Match or If-None-Match precondition failed"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem413:
+      description: "The request body exceeds 1 MiB"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem415:
+      description: "Unsupported media type"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem422:
+      description: "Validation failed (see `errors`), or the Idempotency-Key was used for another request"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem503:
+      description: "The store or a required service is unavailable"
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+  schemas:
+    AdminStateRequest:
+      type: "object"
+      properties:
+        adminState:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          description: "Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE` is out of service."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+      required:
+      - "adminState"
+    AgentReport:
+      type: "object"
+      properties:
+        instance:
+          type: "string"
+          description: "ID of the agent process, which changes on each start."
+        sequence:
+          type: "integer"
+          format: "int64"
+          description: "Sequence number of the report within this process."
+        uptime:
+          type: "string"
+          example: "500ms"
+          description: "Agent uptime, including time spent suspended."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        accepted:
+          $ref: "#/components/schemas/OrderNumber"
+          description: "Highest fencing token persisted. Commands with lower tokens are rejected."
+        lastOrder:
+          $ref: "#/components/schemas/OrderAnswer"
+          description: "Result of the last command, if any."
+        state:
+          type: "string"
+          enum:
+          - "ABSENT"
+          - "STOPPED"
+          - "STARTING"
+          - "RUNNING"
+          - "CLOSED"
+          - "FENCED"
+          - "CRASHED"
+          description: "PostgreSQL state. `ABSENT` has no data directory, `CLOSED` runs but rejects clients, and `FENCED` stays stopped until a command starts it."
+        stateDetail:
+          type: "string"
+          description: "Human-readable explanation of the state."
+        role:
+          type: "string"
+          enum:
+          - "PRIMARY"
+          - "STANDBY"
+          description: "Replication role, if known."
+        promotable:
+          type: "string"
+          enum:
+          - "NO"
+          - "PREPARED"
+          - "DETACHED"
+          description: "Readiness for promotion. `PREPARED` still streams WAL; `DETACHED` has durably stopped streaming."
+        stoppedCleanly:
+          type: "boolean"
+          description: "Whether PostgreSQL is stopped and wrote a shutdown checkpoint."
+        position:
+          $ref: "#/components/schemas/Position"
+          description: "Timeline and flush LSN, if known."
+        forkedAt:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which the current timeline began."
+        upstream:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node from which this standby streams, if any."
+        sender:
+          $ref: "#/components/schemas/AgentReportSender"
+          description: "Synchronous replication state. Primary only."
+        clonedBy:
+          $ref: "#/components/schemas/OrderNumber"
+          description: "Token of the command that cloned the data directory. Absent if it is not a clone."
+        replayed:
+          type: "string"
+          example: "16/B374D848"
+          description: "Replay LSN of a standby."
+        standbys:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StandbyView"
+          description: "Standbys that stream from this server."
+        systemIdentifier:
+          type: "string"
+          description: "PostgreSQL system identifier, equal on all nodes of a cluster."
+        serverVersion:
+          type: "integer"
+          format: "int32"
+          description: "PostgreSQL version number, such as 180001."
+        lastFreeze:
+          $ref: "#/components/schemas/AgentReportFreeze"
+          description: "Last process pause or clock jump detected."
+        keptDirectories:
+          type: "array"
+          items:
+            type: "string"
+          description: "Replaced data directories that are still retained."
+        restartedFor:
+          type: "string"
+          description: "ID of the last completed restart command."
+        parameters:
+          $ref: "#/components/schemas/NodeParameters"
+          description: "State of the declared PostgreSQL parameters."
+        slots:
+          type: "array"
+          items:
+            type: "string"
+          description: "Replication slots that Holdfast created on this server."
+        exposure:
+          $ref: "#/components/schemas/Exposure"
+          description: "Remaining lease and WAL that other nodes may lack."
+    AgentReportFreeze:
+      type: "object"
+      properties:
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Detection time."
+        lasted:
+          type: "string"
+          example: "500ms"
+          description: "Duration of the pause."
+        clockMovedBy:
+          type: "string"
+          example: "500ms"
+          description: "Additional change of the wall clock. Negative if it was set back."
+    AgentReportSender:
+      type: "object"
+      properties:
+        inForce:
+          $ref: "#/components/schemas/Synchronous"
+          description: "Synchronous quorum applied by every WAL sender."
+        since:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which that quorum took effect."
+        flushed:
+          type: "object"
+          additionalProperties:
+            type: "string"
+            example: "16/B374D848"
+          description: "Flush LSN of each connected standby, by node ID."
+    ApplicationSettings:
+      type: "object"
+      properties:
+        regions:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/ApplicationSettingsInRegion"
+          minProperties: 1
+          description: "Settings for each region in which the application runs, by region ID."
+        rollout:
+          $ref: "#/components/schemas/RolloutPlan"
+          description: "Default rollout plan for deployments."
+        stopTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed for an instance to shut down before it is killed. Defaults to `30s`."
+      required:
+      - "regions"
+    ApplicationSettingsInRegion:
+      type: "object"
+      properties:
+        nodes:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Number of instances, or the initial number with `scaling`."
+        environment:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Environment variables, which override those of the release. Defaults to none."
+        scaling:
+          $ref: "#/components/schemas/Scaling"
+          description: "Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default."
+        resources:
+          $ref: "#/components/schemas/Resources"
+          description: "Resources per instance, which override those of the release."
+      required:
+      - "nodes"
+    ApplicationView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Application ID, which is also the ID of its cluster."
+        declaration:
+          $ref: "#/components/schemas/ApplicationSettings"
+          description: "Declared settings."
+        deployment:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "ID of the latest deployment. Absent before the first."
+        instances:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Instance"
+          description: "Running and pending instances on hosts."
+        pods:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/PodSet"
+          description: "Running and pending pod sets in Kubernetes."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    Artifact:
+      type: "object"
+      properties:
+        url:
+          type: "string"
+          format: "uri"
+          description: "HTTP or HTTPS download URL."
+        sha256:
+          type: "string"
+          pattern: "[0-9a-f]{64}"
+          description: "SHA-256 digest in lowercase hexadecimal. A file that does not match is never run."
+      required:
+      - "sha256"
+      - "url"
+    Balancing:
+      type: "object"
+      properties:
+        policy:
+          type: "string"
+          enum:
+          - "WEIGHTED_ROUND_ROBIN"
+          - "LEAST_REQUEST"
+          - "CONSISTENT_HASH"
+          description: "Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`."
+        hashKey:
+          $ref: "#/components/schemas/HashKey"
+          description: "Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address."
+        panicThreshold:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it. Defaults to `50`."
+        preferZone:
+          type: "boolean"
+          description: "Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`."
+        slowStart:
+          type: "string"
+          example: "500ms"
+          description: "Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`."
+        stickyCookie:
+          $ref: "#/components/schemas/StickyCookie"
+          description: "Cookie-based session affinity. Disabled by default."
+        regions:
+          $ref: "#/components/schemas/RegionPreference"
+          description: "Preference among regions. Defaults to none."
+    CacheSettings:
+      type: "object"
+      properties:
+        staleIfError:
+          type: "string"
+          example: "500ms"
+          description: "Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`."
+    CertificateCheck:
+      type: "object"
+      properties:
+        degradedBefore:
+          type: "string"
+          example: "500ms"
+          description: "Remaining certificate lifetime below which the check is degraded. Disabled by default."
+        failedBefore:
+          type: "string"
+          example: "500ms"
+          description: "Remaining certificate lifetime below which the check fails. Disabled by default."
+    Chart:
+      type: "object"
+      properties:
+        archive:
+          $ref: "#/components/schemas/Artifact"
+          description: "Packaged chart (`.tgz`)."
+        values:
+          type: "object"
+          additionalProperties: {}
+          description: "Overrides of the chart's values. Defaults to none."
+      required:
+      - "archive"
+    CheckResult:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "Name of the consistency check."
+        outcome:
+          type: "string"
+          enum:
+          - "SAME"
+          - "DIFFERENT"
+          - "UNDECIDED"
+          - "FAILED"
+          description: "Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming."
+        standby:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Standby compared with the primary."
+        onPrimary:
+          type: "string"
+          description: "Last query result on the primary."
+        onStandby:
+          type: "string"
+          description: "Last query result on the standby."
+        detail:
+          type: "string"
+          description: "Reason that the check failed or was undecided."
+    ClusterDeclaration:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID. Optional; must match the path."
+        redundancy:
+          type: "string"
+          enum:
+          - "ACTIVE_ACTIVE"
+          - "ACTIVE_PASSIVE"
+          - "N_PLUS_ONE"
+          description: "Redundancy model. Defaults to `N_PLUS_ONE` with `spares`, `ACTIVE_PASSIVE` with `postgresql` or `webhook`, otherwise `ACTIVE_ACTIVE`."
+        routes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Route"
+          maxItems: 100
+          minItems: 0
+          description: "HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests."
+        protocol:
+          type: "string"
+          enum:
+          - "HTTP1"
+          - "HTTPS"
+          - "H2C"
+          description: "Protocol from the gateways to the nodes. gRPC requires `H2C`. Defaults to `HTTP1`."
+        check:
+          $ref: "#/components/schemas/HealthCheck"
+          description: "Health check. Defaults to a `POSTGRESQL` check for PostgreSQL clusters, otherwise an `HTTP` check."
+        balancing:
+          $ref: "#/components/schemas/Balancing"
+          description: "Load balancing settings."
+        retries:
+          $ref: "#/components/schemas/Retries"
+          description: "Retry, hedging and timeout settings."
+        ejection:
+          $ref: "#/components/schemas/Ejection"
+          description: "Outlier detection settings."
+        limits:
+          $ref: "#/components/schemas/Limits"
+          description: "Concurrency and size limits, applied by each gateway separately."
+        drainTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
+        synchronisation:
+          $ref: "#/components/schemas/SynchronisationHook"
+          description: "Endpoint that must return 200 before a joining node receives traffic. Defaults to none."
+        restart:
+          $ref: "#/components/schemas/RestartHook"
+          description: "Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node."
+        postgresql:
+          $ref: "#/components/schemas/PostgresSettings"
+          description: "Makes this a managed PostgreSQL cluster."
+        publish:
+          $ref: "#/components/schemas/Publication"
+          description: "Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default."
+        webhook:
+          $ref: "#/components/schemas/WebhookSettings"
+          description: "Webhooks that fence and promote the nodes of a service other than PostgreSQL."
+        spares:
+          $ref: "#/components/schemas/SpareSettings"
+          description: "Makes this an N+1 cluster with spare nodes."
+        cache:
+          $ref: "#/components/schemas/CacheSettings"
+          description: "Enables response caching in the gateways. Disabled by default."
+        mirror:
+          $ref: "#/components/schemas/MirrorSettings"
+          description: "Mirrors requests to another cluster. Disabled by default."
+        tls:
+          $ref: "#/components/schemas/NodeTls"
+          description: "Verification of node certificates when `protocol` is `HTTPS`."
+        nodes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/NodeDeclaration"
+          maxItems: 5000
+          minItems: 0
+          description: "All declared nodes. Declared nodes that are omitted are removed. Defaults to none."
+    ClusterPrimaryPause:
+      type: "object"
+      properties:
+        by:
+          type: "string"
+          description: "User who paused failover."
+        reason:
+          type: "string"
+          description: "Reason given for the pause."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the pause."
+    ClusterSparesActivation:
+      type: "object"
+      properties:
+        spare:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the spare."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Activation time."
+        lost:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that the spare replaces, if any."
+    ClusterView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        declaration:
+          $ref: "#/components/schemas/ClusterDeclaration"
+          description: "Declaration, in the form that PUT accepts."
+        nodes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/NodeView"
+          description: "Current state of each node."
+        primary:
+          $ref: "#/components/schemas/PrimaryView"
+          description: "Primary state. Absent unless the cluster has a primary."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    ConfirmRequest:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that was restarted. Required if several are waiting; recommended so that a retry cannot confirm the next node."
+    ConsistencyCheck:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          maxLength: 63
+          minLength: 0
+          pattern: "[a-z0-9]([a-z0-9-]*[a-z0-9])?"
+          description: "Name, unique within the cluster."
+        database:
+          type: "string"
+          maxLength: 63
+          minLength: 0
+          description: "Database in which the query runs."
+        sql:
+          type: "string"
+          maxLength: 2000
+          minLength: 0
+          pattern: "(?is)\\s*(select|with)\\b[^;]*"
+          description: "One SELECT, without a semicolon, that returns one row. Runs read-only with the privileges of `pg_read_all_data`."
+      required:
+      - "database"
+      - "name"
+      - "sql"
+    Container:
+      type: "object"
+      properties:
+        image:
+          type: "string"
+          maxLength: 500
+          minLength: 0
+          pattern: "\\S*"
+          description: "Image reference with a tag or digest."
+        port:
+          type: "integer"
+          format: "int32"
+          maximum: 65535
+          minimum: 1
+          description: "Port on which the container listens."
+        cpu:
+          type: "string"
+          description: "CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none."
+        memory:
+          type: "string"
+          description: "Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit."
+      required:
+      - "image"
+      - "port"
+    DeploymentActionRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+    DeploymentRequest:
+      type: "object"
+      properties:
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Application ID."
+        release:
+          $ref: "#/components/schemas/Release"
+          description: "Release to deploy. Set either this or `again`."
+        again:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "ID of an earlier deployment whose release is deployed again."
+        rollout:
+          $ref: "#/components/schemas/RolloutPlan"
+          description: "Rollout plan for this deployment only. Defaults to the application's plan."
+      required:
+      - "application"
+    DeploymentView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Deployment ID."
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Application ID."
+        release:
+          $ref: "#/components/schemas/Release"
+          description: "Release being deployed."
+        rollout:
+          $ref: "#/components/schemas/RolloutPlan"
+          description: "Rollout plan in effect."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "PAUSED"
+          - "HALTED"
+          - "RETURNING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "ABORTED"
+          description: "Overall state. `HALTED` waits for an operator after a region failed; `RETURNING` is a rollback in progress."
+        regions:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/Rollout"
+          description: "Progress by region ID."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        outcome:
+          type: "string"
+          description: "Explanation of the state. Absent while the deployment runs normally."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    DivergedTail:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Epoch in which the diverged WAL was replaced."
+        extent:
+          $ref: "#/components/schemas/DivergedTailExtent"
+          description: "Range of the diverged WAL, if known."
+        kept:
+          type: "string"
+          description: "Directory on the node that holds the old data while the agent retains it."
+        how:
+          type: "string"
+          description: "Whether the node was rewound or cloned, and why."
+    DivergedTailExtent:
+      type: "object"
+      properties:
+        from:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN at which the histories diverged."
+        end:
+          type: "string"
+          example: "16/B374D848"
+          description: "End LSN of the last complete record."
+        transactions:
+          type: "integer"
+          format: "int64"
+          description: "Number of commits in the range, acknowledged or not."
+    DnsCheck:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          maxLength: 253
+          minLength: 0
+          pattern: "[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?"
+          description: "Fully qualified name to query."
+        recordType:
+          type: "string"
+          enum:
+          - "A"
+          - "AAAA"
+          - "CNAME"
+          - "MX"
+          - "NS"
+          - "PTR"
+          - "SOA"
+          - "SRV"
+          - "TXT"
+          description: "Record type that the response must contain. Defaults to `A`."
+      required:
+      - "name"
+    Ejection:
+      type: "object"
+      properties:
+        consecutiveFailures:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Consecutive connection failures, timeouts or 502, 503 and 504 responses that eject a node. 0 disables ejection. Defaults to `5`."
+        failurePercent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than half that rate. 0 disables it. Defaults to `50`."
+        slowAfter:
+          type: "string"
+          example: "500ms"
+          description: "Time to response headers above which a request counts toward `failurePercent`. Disabled by default."
+        baseEjectionTime:
+          type: "string"
+          example: "500ms"
+          description: "Duration of the first ejection, added again for each consecutive one. Defaults to `10s`."
+        maxEjectionTime:
+          type: "string"
+          example: "500ms"
+          description: "Maximum duration of an ejection. Defaults to `5m`."
+        maxEjectionPercent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
+    EvacuationPlan:
+      type: "object"
+      properties:
+        stages:
+          type: "array"
+          items:
+            type: "integer"
+            format: "int32"
+            maximum: 100
+            minimum: 1
+          maxItems: 20
+          minItems: 1
+          description: "Cumulative percentage of traffic moved at each stage, increasing to 100. Defaults to `[10, 25, 50, 100]`."
+        hold:
+          type: "string"
+          example: "500ms"
+          description: "Time that each stage must stay healthy. Defaults to `1m`."
+        maxUtilisation:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Maximum utilization of the other regions, in percent. A stage that would exceed it waits. Defaults to `85`."
+        movePrimaries:
+          type: "boolean"
+          description: "Whether database primaries switch over to other regions. Defaults to `true`."
+        primaries:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 1000
+          minItems: 0
+          description: "Clusters whose primaries move first, in sequence. Defaults to all, sorted by ID."
+        stabilizationWindow:
+          type: "string"
+          example: "500ms"
+          description: "Time that a failed region must stay healthy before automatic failback. Defaults to `10m`."
+    EvacuationRequest:
+      type: "object"
+      properties:
+        plan:
+          $ref: "#/components/schemas/EvacuationPlan"
+          description: "Evacuation plan. Omitted fields take their defaults."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+    EvacuationView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Evacuation ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        cause:
+          type: "string"
+          enum:
+          - "ORDERED"
+          - "FAILURE"
+          description: "`ORDERED` by an operator, or started by a region `FAILURE`. Only the latter fails back automatically."
+        phase:
+          type: "string"
+          enum:
+          - "LEAVING"
+          - "MOVING_PRIMARIES"
+          - "AWAY"
+          - "RETURNING"
+          - "ENDED"
+          description: "Current phase. `LEAVING` drains traffic, `AWAY` is fully evacuated, and `RETURNING` fails back."
+        moved:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of the region's traffic that is routed elsewhere."
+        paused:
+          type: "boolean"
+          description: "Whether an operator has paused the evacuation."
+        status:
+          type: "string"
+          description: "Human-readable progress or result."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the current phase or stage."
+        fitSince:
+          type: "string"
+          format: "date-time"
+          description: "Time since which the evacuated region, or the current stage, has been healthy."
+        impact:
+          $ref: "#/components/schemas/Impact"
+          description: "Impact estimated at the start."
+        plan:
+          $ref: "#/components/schemas/EvacuationPlan"
+          description: "Plan in effect."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    ExplanationView:
+      type: "object"
+      properties:
+        primary:
+          $ref: "#/components/schemas/PrimaryView"
+          description: "Stored primary state. Absent before bootstrap."
+        promise:
+          type: "string"
+          description: "Guarantee that holds in the current phase."
+        verdict:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "Observers' verdict on the primary."
+        next:
+          type: "array"
+          items:
+            type: "string"
+          description: "Transitions that would happen now, with reasons."
+        orders:
+          type: "array"
+          items:
+            type: "string"
+          description: "Commands that would be sent now."
+        inaction:
+          $ref: "#/components/schemas/Refusal"
+          description: "Reason that the primary is not being replaced despite a fault."
+        automaticFailover:
+          $ref: "#/components/schemas/Refusal"
+          description: "Reason that automatic failover would not start if the primary failed now. Absent if it would."
+        silent:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Error for each unreachable agent, by node ID."
+        nodes:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/AgentReport"
+          description: "Report of each agent, by node ID."
+    Exposure:
+      type: "object"
+      properties:
+        lease:
+          type: "string"
+          example: "500ms"
+          description: "Remaining lease time. Absent if the node needs no lease."
+        knownEnd:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last end of the cluster's WAL known to this node."
+        diverged:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DivergedTail"
+          description: "Recent ranges of diverged WAL, oldest first."
+    FailoverHook:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          maxLength: 63
+          minLength: 0
+          pattern: "[a-z0-9]([a-z0-9-]*[a-z0-9])?"
+          description: "Name, unique within the cluster."
+        url:
+          type: "string"
+          maxLength: 2048
+          minLength: 0
+          pattern: "https?://[\\x21-\\x7e]+"
+          description: "HTTP or HTTPS URL that receives a POST. Must not contain credentials or a query."
+        when:
+          type: "string"
+          enum:
+          - "BEFORE"
+          - "AFTER"
+          description: "When the hook is called. A switchover waits for `BEFORE` hooks; a failover does not."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Total time allowed, including retries. Defaults to `2s` for `BEFORE`, `10s` for `AFTER`."
+        onFailure:
+          type: "string"
+          enum:
+          - "CONTINUE"
+          - "REFUSE"
+          description: "`CONTINUE` records the failure. `REFUSE` aborts a switchover, but never a failover. Defaults to `CONTINUE`."
+        authorization:
+          type: "string"
+          description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
+      required:
+      - "name"
+      - "url"
+      - "when"
+    FailoverPolicy:
+      type: "object"
+      properties:
+        durability:
+          type: "string"
+          enum:
+          - "QUORUM"
+          - "ASYNC"
+          - "FENCE"
+          description: "`QUORUM` uses synchronous replication. `ASYNC` can lose acknowledged writes. `FENCE` is for webhook clusters only. Defaults to `QUORUM`."
+        synchronousStandbys:
+          type: "integer"
+          format: "int32"
+          maximum: 50
+          minimum: 1
+          description: "Number of standbys that must flush each commit in `QUORUM` durability. Defaults to `1`."
+        onCrash:
+          type: "string"
+          enum:
+          - "RESTART"
+          - "FAIL_OVER"
+          description: "Action when the primary's server exits. `FAIL_OVER` falls back to a restart if too few standbys are ready. Defaults to `FAIL_OVER`."
+        maximumLagOnFailover:
+          type: "integer"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag for an automatic failover in `ASYNC` durability, in bytes. Defaults to `1048576`."
+        timing:
+          $ref: "#/components/schemas/FailoverPolicyTiming"
+          description: "Timeouts of the failover phases."
+        flapping:
+          $ref: "#/components/schemas/FailoverPolicyFlapping"
+          description: "Limit on repeated automatic failovers."
+        hooks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverHook"
+          maxItems: 10
+          minItems: 0
+          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
+        verification:
+          $ref: "#/components/schemas/FailoverPolicyVerification"
+          description: "Consistency checks run after promotion. Defaults to none."
+    FailoverPolicyFlapping:
+      type: "object"
+      properties:
+        limit:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`."
+        window:
+          type: "string"
+          example: "500ms"
+          description: "Period over which failovers are counted. Defaults to `1h`."
+    FailoverPolicyTiming:
+      type: "object"
+      properties:
+        freshness:
+          type: "string"
+          example: "500ms"
+          description: "Maximum age of a usable agent report. Defaults to `1s`."
+        fence:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to `10s`."
+        promote:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed for the candidate to accept writes. Defaults to `10s`."
+        verify:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed to write and read back a test row. Defaults to `10s`."
+        recover:
+          type: "string"
+          example: "500ms"
+          description: "Time that the failover waits for the remaining nodes to rejoin. Defaults to `5m`."
+        lease:
+          type: "string"
+          example: "500ms"
+          description: "Time that an `ASYNC` primary may accept writes without contact with a controller. Defaults to `10s`."
+        leaseMargin:
+          type: "string"
+          example: "500ms"
+          description: "Extra wait after the lease expires, to allow for clock drift. Defaults to `1s`."
+        start:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`."
+    FailoverPolicyVerification:
+      type: "object"
+      properties:
+        checks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ConsistencyCheck"
+          maxItems: 20
+          minItems: 0
+          description: "Queries that must return the same result on the new primary and a standby. Defaults to none."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
+    FailoverReport:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Failover ID, formed from the cluster ID and the starting epoch."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "BLOCKED"
+          - "COMPLETED"
+          - "IN_DOUBT"
+          - "INTERRUPTED"
+          - "CANCELLED"
+          - "GIVEN_UP"
+          description: "Current state. `IN_DOUBT` completed, but a consistency check differed or failed; `GIVEN_UP` was aborted."
+        kind:
+          type: "string"
+          description: "One of `AUTOMATIC_FAILOVER`, `MANUAL_FAILOVER`, `SWITCHOVER` and `SPARE_ACTIVATION`."
+        operation:
+          type: "string"
+          description: "Human-readable kind and cause."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        allowDataLoss:
+          type: "string"
+          description: "Operator's reason for allowing data loss. Absent unless allowed."
+        former:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Previous primary, or the node that a spare replaces."
+        primary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "New primary or activated spare, once there is one."
+        attempts:
+          type: "integer"
+          format: "int32"
+          description: "Number of candidate selections. More than 1 if a promotion failed."
+        suspectedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time at which the failure was detected. Absent for manual requests."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        loss:
+          type: "string"
+          description: "Human-readable data loss, or its upper bound until the former primary rejoins."
+        lost:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReportLost"
+          description: "Measured data loss for each former primary."
+        rejoined:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReportRejoined"
+          description: "Replaced nodes that have rejoined, oldest first."
+        verification:
+          $ref: "#/components/schemas/FailoverReportVerification"
+          description: "Results of the checks after promotion."
+        phases:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReportPhase"
+          description: "Phases in chronological order."
+        outage:
+          type: "string"
+          example: "500ms"
+          description: "Time from the first sign of failure, or the start, until writes could be acknowledged again."
+        revisions:
+          type: "array"
+          items:
+            type: "integer"
+            format: "int64"
+          description: "Revisions of the related journal events."
+    FailoverReportLost:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Former primary."
+        bytes:
+          type: "integer"
+          format: "int64"
+          description: "WAL missing from the new primary, in bytes. Absent if unknown."
+        transactions:
+          type: "integer"
+          format: "int64"
+          description: "Number of commits in that WAL, acknowledged or not. Absent if unknown."
+        kept:
+          type: "string"
+          description: "Directory on the node that holds the old data while the agent retains it."
+        foundAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the measurement."
+        told:
+          type: "string"
+          description: "Human-readable summary."
+        revision:
+          type: "integer"
+          format: "int64"
+          description: "Revision of the journal event."
+    FailoverReportPhase:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "One of `detect`, `fence`, `promote`, `route`, `verify` and `recover`."
+        began:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        took:
+          type: "string"
+          example: "500ms"
+          description: "Duration. Absent while the phase is in progress."
+    FailoverReportRejoined:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        how:
+          type: "string"
+          description: "Whether the node resumed streaming, was rewound or was cloned."
+        bytes:
+          type: "integer"
+          format: "int64"
+          description: "Diverged WAL, in bytes. Absent if unknown."
+        transactions:
+          type: "integer"
+          format: "int64"
+          description: "Number of commits in the diverged WAL. These were not necessarily acknowledged."
+        kept:
+          type: "string"
+          description: "Directory on the node that holds the old data while the agent retains it."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Time at which the node rejoined."
+    FailoverReportVerification:
+      type: "object"
+      properties:
+        write:
+          type: "string"
+          enum:
+          - "VERIFIED"
+          - "FAILED"
+          description: "Result of the test write through the new primary."
+        checkedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the cluster-wide check. Absent until it has run."
+        members:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/MemberState"
+          description: "State of each node at that time."
+        checks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/CheckResult"
+          description: "Results of the declared consistency checks."
+    FailoverRequest:
+      type: "object"
+      properties:
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node to promote. Defaults to the best standby."
+        allowDataLoss:
+          type: "boolean"
+          description: "Promotes even if acknowledged writes may be lost. Requires the `admin` scope and a reason. Defaults to `false`."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
+    Fault:
+      type: "object"
+      properties:
+        delay:
+          type: "string"
+          example: "500ms"
+          description: "Delay added to each affected request."
+        abort:
+          type: "integer"
+          format: "int32"
+          description: "HTTP status returned instead of forwarding the request."
+        percent:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of requests affected."
+        from:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        until:
+          type: "string"
+          format: "date-time"
+          description: "Expiry time."
+        by:
+          type: "string"
+          description: "User who injected the fault."
+    FaultRequest:
+      type: "object"
+      properties:
+        delay:
+          type: "string"
+          example: "500ms"
+          description: "Delay added to each affected request, up to `1m`. Set `delay`, `abort` or both."
+        abort:
+          type: "integer"
+          format: "int32"
+          description: "HTTP status from 400 to 599, returned instead of forwarding the request."
+        percent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Percentage of requests affected. Defaults to `100`."
+        for:
+          type: "string"
+          example: "500ms"
+          description: "Duration of the fault, from `1s` to `24h`. Required."
+    FieldError:
+      type: "object"
+      properties:
+        field:
+          type: "string"
+          description: "Field path such as `nodes[2].address`, or the name of a parameter or header."
+        message:
+          type: "string"
+          description: "Rule that the value violates."
+    FlapDamping:
+      type: "object"
+      properties:
+        limit:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 2
+          description: "Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`."
+        window:
+          type: "string"
+          example: "500ms"
+          description: "Period over which transitions are counted. Defaults to `10m`."
+        proof:
+          type: "string"
+          example: "500ms"
+          description: "Time for which a damped node must pass every check. Defaults to `5m`."
+    GatewayClusterView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        outstanding:
+          type: "integer"
+          format: "int32"
+          description: "Number of in-flight requests."
+        limit:
+          type: "integer"
+          format: "int32"
+          description: "Current limit on in-flight requests. Absent if unlimited."
+        overloaded:
+          type: "boolean"
+          description: "Whether the adaptive concurrency limit is in effect."
+        panic:
+          type: "boolean"
+          description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."
+    GatewayNodeView:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        tableRevision:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of this gateway's routing table."
+        inTable:
+          type: "boolean"
+          description: "Whether the routing table contains the node."
+        takesTraffic:
+          type: "boolean"
+          description: "Whether the routing table allows new requests to the node."
+        outstanding:
+          type: "integer"
+          format: "int32"
+          description: "Number of in-flight requests."
+        connections:
+          type: "integer"
+          format: "int32"
+          description: "Number of open connections through TCP listeners."
+        ejectedUntil:
+          type: "string"
+          format: "date-time"
+          description: "End of the node's ejection by this gateway. Absent unless ejected."
+    GatewayTrafficView:
+      type: "object"
+      properties:
+        global:
+          type: "boolean"
+          description: "Whether this gateway routes to regional gateways, which count the same requests again."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region of this gateway, if configured."
+        led:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/GatewayTrafficViewLed"
+          description: "Request counters by cluster and region since the gateway started."
+        distances:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/GatewayTrafficViewDistance"
+          description: "Connection measurements by region."
+    GatewayTrafficViewDistance:
+      type: "object"
+      properties:
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        latency:
+          type: "string"
+          example: "500ms"
+          description: "Time to connect. Absent without a recent connection."
+        lossPercent:
+          type: "number"
+          format: "double"
+          description: "Percentage of connection attempts that failed."
+    GatewayTrafficViewLed:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Destination region."
+        answers:
+          type: "integer"
+          format: "int64"
+          description: "Cumulative number of completed attempts, including those without a response."
+        errors:
+          type: "integer"
+          format: "int64"
+          description: "Cumulative number of attempts with a 5xx status or no response."
+        waited:
+          type: "string"
+          example: "500ms"
+          description: "Cumulative response time of all attempts."
+    GrpcCheck:
+      type: "object"
+      properties:
+        service:
+          type: "string"
+          maxLength: 500
+          minLength: 0
+          pattern: "[\\x21-\\x7e]*"
+          description: "Service name to check. Defaults to empty, which checks the whole server."
+        tls:
+          type: "boolean"
+          description: "Whether to connect with TLS. Defaults to `false`."
+    Handover:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          enum:
+          - "AUTOMATIC_FAILOVER"
+          - "MANUAL_FAILOVER"
+          - "SWITCHOVER"
+          - "SPARE_ACTIVATION"
+          description: "Kind of role change."
+        former:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Primary at the start."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        cause:
+          type: "string"
+          description: "Human-readable cause."
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Candidate requested by the operator, if any."
+        allowDataLoss:
+          type: "string"
+          description: "Operator's reason for allowing data loss. Absent unless allowed."
+        lastTried:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Last candidate whose promotion timed out."
+        catchingUp:
+          $ref: "#/components/schemas/HandoverCatchingUp"
+          description: "Candidate that is fetching missing WAL before promotion, if any."
+    HandoverCatchingUp:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the candidate."
+        source:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Standby that supplies the WAL. Absent once the candidate must detach."
+        end:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN that covers every acknowledged write."
+    HashKey:
+      type: "object"
+      properties:
+        header:
+          type: "string"
+          description: "Name of the header to hash. Requests without it use the client address."
+        cookie:
+          type: "string"
+          description: "Name of the cookie to hash. Requests without it use the client address."
+    HealthCheck:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "HTTP"
+          - "HTTPS"
+          - "TCP"
+          - "TLS"
+          - "POSTGRESQL"
+          - "GRPC"
+          - "REDIS"
+          - "DNS"
+          - "HEARTBEAT"
+          description: "Check protocol. Defaults to `HTTP`."
+        path:
+          type: "string"
+          maxLength: 2048
+          minLength: 0
+          pattern: "/[\\x21-\\x7e]*"
+          description: "Request path of HTTP and HTTPS checks. Defaults to `/`."
+        expectedStatus:
+          type: "string"
+          maxLength: 200
+          minLength: 0
+          pattern: "[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*"
+          description: "Successful status codes and ranges, such as `200,301-302`. Defaults to `200-299`."
+        port:
+          type: "integer"
+          format: "int32"
+          description: "Port to check. Defaults to the node's port."
+        tlsVerify:
+          type: "boolean"
+          description: "Whether checks over TLS verify the certificate. Defaults to `true`."
+        interval:
+          type: "string"
+          example: "500ms"
+          description: "Time between checks of a healthy node, at least `50ms`. Defaults to `1s`."
+        fastInterval:
+          type: "string"
+          example: "500ms"
+          description: "Time between checks after a failure, at most `interval`. Defaults to `interval`, or `250ms` for `POSTGRESQL` where `interval` and `timeout` allow."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL."
+        rise:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of fast intervals in which every check must pass for an opinion to become `UP`. Defaults to `2`."
+        fall:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Number of consecutive failures for an opinion to become `DOWN`. Defaults to `3`."
+        jitter:
+          type: "number"
+          format: "double"
+          maximum: 0.5
+          minimum: 0.0
+          description: "Fraction of the interval by which a check may run early. Defaults to `0.1`."
+        degradedAfter:
+          type: "string"
+          example: "500ms"
+          description: "Response time above which a successful check is degraded. Disabled by default."
+        authorization:
+          type: "string"
+          description: "`Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`. Defaults to none."
+        http:
+          $ref: "#/components/schemas/HttpCheck"
+          description: "Options for `HTTP` and `HTTPS` checks."
+        tcp:
+          $ref: "#/components/schemas/TalkCheck"
+          description: "Options for `TCP` and `TLS` checks."
+        certificate:
+          $ref: "#/components/schemas/CertificateCheck"
+          description: "Certificate expiry thresholds for checks over TLS."
+        grpc:
+          $ref: "#/components/schemas/GrpcCheck"
+          description: "Options for `GRPC` checks."
+        redis:
+          $ref: "#/components/schemas/RedisCheck"
+          description: "Options for `REDIS` checks."
+        dns:
+          $ref: "#/components/schemas/DnsCheck"
+          description: "Query of `DNS` checks. Required for that type."
+        heartbeat:
+          $ref: "#/components/schemas/HeartbeatCheck"
+          description: "Options for `HEARTBEAT` checks."
+        flapDamping:
+          $ref: "#/components/schemas/FlapDamping"
+          description: "Delays the recovery of a node that fails repeatedly. Disabled by default."
+        dependsOn:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 20
+          minItems: 0
+          description: "Clusters that the nodes depend on. While one is down, only refused connections count as failed checks. Defaults to none."
+        serverName:
+          type: "string"
+          description: "Name used for SNI, certificate verification and the `Host` header over TLS. Defaults to the node's host, with `tls.serverName` for the handshake if set."
+        postgresql:
+          $ref: "#/components/schemas/PostgresCheck"
+          description: "SQL options for `POSTGRESQL` checks. Defaults to none, which requires no credentials."
+        regions:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/RegionalCheck"
+          description: "Overrides by region ID. Defaults to none."
+    HeartbeatCheck:
+      type: "object"
+      properties:
+        ttl:
+          type: "string"
+          example: "500ms"
+          description: "Time without a heartbeat after which the check fails. Defaults to `30s`."
+    HookRun:
+      type: "object"
+      properties:
+        failover:
+          type: "string"
+          description: "Failover ID."
+        hook:
+          type: "string"
+          description: "Hook name."
+        when:
+          type: "string"
+          enum:
+          - "BEFORE"
+          - "AFTER"
+          description: "Whether the hook runs before or after the failover."
+        outcome:
+          type: "string"
+          enum:
+          - "BEGUN"
+          - "COMPLETED"
+          - "CANCELLED"
+          - "GIVEN_UP"
+          description: "Failover status reported to the hook."
+        kind:
+          type: "string"
+          enum:
+          - "AUTOMATIC_FAILOVER"
+          - "MANUAL_FAILOVER"
+          - "SWITCHOVER"
+          - "SPARE_ACTIVATION"
+          description: "Kind of role change."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Epoch in which the hook became due."
+        phase:
+          type: "string"
+          enum:
+          - "STEADY"
+          - "SUSPECTED"
+          - "FENCING"
+          - "PROMOTING"
+          - "REPOINTING"
+          - "VERIFYING"
+          - "RECOVERING"
+          - "BLOCKED"
+          description: "Failover phase reported to the hook."
+        from:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Previous primary, or the node that a spare replaces."
+        to:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "New primary, requested candidate or activated spare."
+        reason:
+          type: "string"
+          description: "Cause of the failover."
+        refused:
+          type: "string"
+          description: "Reason that the hook rejected the switchover, if it did."
+    HostDeclaration:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Host ID. Optional; must match the path."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Zone ID within the region."
+        agent:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the host's agent, as `host:port`."
+        address:
+          type: "string"
+          description: "Host name or IP address of the instances. Defaults to the agent's host."
+        firstPort:
+          type: "integer"
+          format: "int32"
+          maximum: 65535
+          minimum: 1
+          description: "First of `capacity` consecutive ports assigned to instances. Defaults to `20000`."
+        capacity:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Maximum number of instances. 0 prevents new ones. Defaults to `10`."
+      required:
+      - "agent"
+      - "region"
+      - "zone"
+    HostView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Host ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Zone ID within the region."
+        agent:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the host's agent, as `host:port`."
+        address:
+          type: "string"
+          description: "Host name or IP address of the instances."
+        firstPort:
+          type: "integer"
+          format: "int32"
+          description: "First port assigned to instances."
+        capacity:
+          type: "integer"
+          format: "int32"
+          description: "Maximum number of instances."
+        instances:
+          type: "integer"
+          format: "int32"
+          description: "Number of running and pending instances."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    HttpCheck:
+      type: "object"
+      properties:
+        method:
+          type: "string"
+          enum:
+          - "GET"
+          - "HEAD"
+          description: "Request method. Defaults to `GET`."
+        headers:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Request headers, which may include `Host`. Defaults to none."
+        expectedHeaders:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Required response headers and their values. Defaults to none."
+        expectedText:
+          type: "string"
+          description: "Text required in the first 64 KiB of the body. Defaults to none."
+        expectedPattern:
+          type: "string"
+          description: "RE2 expression that must match in the first 64 KiB of the body. Defaults to none."
+        expectedJson:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Required values in the body, by JSONPath. Defaults to none."
+    Impact:
+      type: "object"
+      properties:
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes expected to serve in the region."
+        requestsPerSecond:
+          type: "number"
+          format: "double"
+          description: "Requests per second that would move to other regions."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "The region's percentage of total traffic, if known."
+        utilisation:
+          type: "integer"
+          format: "int32"
+          description: "Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`."
+        overloaded:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters that would exceed their capacity."
+        withoutRedundancy:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters that would have at most one serving node."
+        primaries:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters whose primary is in the region."
+    Instance:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the instance."
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Application ID."
+        release:
+          type: "integer"
+          format: "int64"
+          description: "Number of the deployment that created it."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        host:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Host ID."
+        port:
+          type: "integer"
+          format: "int32"
+          description: "Port on the host."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "DRAINING"
+          - "STOPPING"
+          description: "Desired state."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last state change."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    JournalEventView:
+      type: "object"
+      properties:
+        revision:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Position in the journal. Revisions are consecutive and in commit order."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Time of the event."
+        type:
+          type: "string"
+          enum:
+          - "REGION_DECLARED"
+          - "REGION_DELETED"
+          - "CLUSTER_DECLARED"
+          - "CLUSTER_DELETED"
+          - "NODE_DECLARED"
+          - "NODE_DELETED"
+          - "NODE_ADMIN_STATE_CHANGED"
+          - "NODE_SYNCHRONISED"
+          - "NODE_BECAME_HEALTHY"
+          - "NODE_BECAME_DEGRADED"
+          - "NODE_BECAME_UNHEALTHY"
+          - "NODE_HEALTH_BECAME_UNKNOWN"
+          - "OBSERVER_BECAME_ISOLATED"
+          - "OBSERVER_REJOINED"
+          - "OBSERVER_LOST"
+          - "OPERATION_STARTED"
+          - "OPERATION_STEP_STARTED"
+          - "OPERATION_STEP_COMPLETED"
+          - "OPERATION_STEP_FAILED"
+          - "OPERATION_WAITS_FOR_OPERATOR"
+          - "OPERATION_CANCEL_REQUESTED"
+          - "OPERATION_SUCCEEDED"
+          - "OPERATION_FAILED"
+          - "OPERATION_CANCELLED"
+          - "PRIMARY_APPOINTED"
+          - "PRIMARY_SUSPECTED"
+          - "PRIMARY_TRUSTED"
+          - "PRIMARY_STOPPED"
+          - "PRIMARY_RESTARTED"
+          - "FAILOVER_STARTED"
+          - "FAILOVER_PROMOTING"
+          - "PRIMARY_CHANGED"
+          - "FAILOVER_VERIFYING"
+          - "FAILOVER_RECOVERING"
+          - "FAILOVER_COMPLETED"
+          - "FAILOVER_CANCELLED"
+          - "FAILOVER_GIVEN_UP"
+          - "FAILOVER_BLOCKED"
+          - "FAILOVER_REFUSED"
+          - "FAILOVERS_ACKNOWLEDGED"
+          - "FAILOVER_PAUSED"
+          - "FAILOVER_RESUMED"
+          - "SWITCHOVER_SCHEDULED"
+          - "SWITCHOVER_UNSCHEDULED"
+          - "REPLICATION_CHANGED"
+          - "NODE_CLONED"
+          - "ENDPOINTS_PUBLISHED"
+          - "ENDPOINTS_WITHDRAWN"
+          - "PUBLICATION_FAILED"
+          - "PUBLICATION_RECOVERED"
+          - "NODE_CLONE_ORDERED"
+          - "NODE_RESTART_ORDERED"
+          - "NODE_RESTARTED"
+          - "NODE_RESTART_GIVEN_UP"
+          - "PARAMETERS_ROLLOUT_STARTED"
+          - "PARAMETERS_ROLLED_OUT"
+          - "PARAMETERS_REFUSED"
+          - "FILES_RELOADED"
+          - "LOSS_DETERMINED"
+          - "FORMER_PRIMARY_REJOINED"
+          - "CONSISTENCY_CHECKED"
+          - "CONSISTENCY_CHECK_FAILED"
+          - "HOOK_CALLED"
+          - "HOOK_FAILED"
+          - "SPARE_ACTIVATED"
+          - "SPARE_RELEASED"
+          - "NODE_REJOINED"
+          - "SPARES_EXHAUSTED"
+          - "SPARES_SUFFICIENT"
+          - "FAULT_INJECTED"
+          - "FAULT_ENDED"
+          - "CACHE_PURGED"
+          - "ROUTING_CONTROL_CHANGED"
+          - "SAFETY_RULE_DECLARED"
+          - "SAFETY_RULE_DELETED"
+          - "STANDBY_CATCHES_UP"
+          - "HOST_DECLARED"
+          - "HOST_DELETED"
+          - "APPLICATION_DECLARED"
+          - "APPLICATION_DELETED"
+          - "DEPLOYMENT_STARTED"
+          - "DEPLOYMENT_CHANGED"
+          - "DEPLOYMENT_SUCCEEDED"
+          - "DEPLOYMENT_FAILED"
+          - "DEPLOYMENT_ABORTED"
+          - "INSTANCES_CHANGED"
+          - "REGION_FAILED"
+          - "REGION_KEPT"
+          - "EVACUATION_STARTED"
+          - "EVACUATION_CHANGED"
+          - "EVACUATION_ENDED"
+          - "NODES_DISCOVERED"
+          - "UNKNOWN"
+          description: "Event type."
+        actor:
+          type: "string"
+          description: "User or service that caused the event."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Affected region, if any."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Affected cluster, if any."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Affected node, if any."
+        message:
+          type: "string"
+          description: "Human-readable summary."
+        evidence:
+          type: "object"
+          additionalProperties: {}
+          description: "Supporting data. The keys depend on the event type."
+        traceId:
+          type: "string"
+          description: "Trace ID of the request that caused the event."
+    Limits:
+      type: "object"
+      properties:
+        nodeRequests:
+          type: "integer"
+          format: "int32"
+          description: "Maximum in-flight requests per node. Unlimited by default."
+        clusterRequests:
+          type: "integer"
+          format: "int32"
+          description: "Maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default."
+        adaptive:
+          type: "boolean"
+          description: "Whether to limit concurrency automatically when requests queue up. Defaults to `false`."
+        bodySize:
+          type: "integer"
+          format: "int64"
+          description: "Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting."
+        nodeSilence:
+          type: "string"
+          example: "500ms"
+          description: "Idle timeout while reading a response body. Defaults to no cluster-specific limit."
+        nodeRate:
+          type: "integer"
+          format: "int32"
+          description: "Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default."
+    MasterSwitchRequest:
+      type: "object"
+      properties:
+        state:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "New state. The rule's routing controls can change only while it is `ON`."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+      required:
+      - "state"
+    MemberState:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        health:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "Verdict of the observer quorum."
+        postgres:
+          type: "string"
+          enum:
+          - "ABSENT"
+          - "STOPPED"
+          - "STARTING"
+          - "UP"
+          - "RUNNING"
+          - "FENCED"
+          - "CRASHED"
+          description: "PostgreSQL state. Absent if the agent was unreachable."
+        role:
+          type: "string"
+          enum:
+          - "PRIMARY"
+          - "STANDBY"
+          description: "Replication role. Absent if the agent was unreachable."
+        position:
+          $ref: "#/components/schemas/Position"
+          description: "Timeline and flush LSN, if known."
+        follows:
+          type: "boolean"
+          description: "Whether the node streams from the new primary."
+    MirrorSettings:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster that receives the mirrored requests. Its responses are discarded."
+        percent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 1
+          description: "Percentage of requests mirrored. Defaults to `100`."
+      required:
+      - "cluster"
+    NodeDeclaration:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID. Required inside a cluster declaration; otherwise optional and must match the path."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID. Required when the node is declared on its own."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Zone ID within the region."
+        address:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the node, as `host:port`."
+        weight:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Traffic share relative to the other nodes. 0 receives no traffic. Defaults to `1`."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Key-value labels that routes can select. Defaults to none."
+        adminState:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          description: "Administrative state. Defaults to the current state, or `ENABLED` for a new node."
+        agent:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the node's agent, as `host:port`. Required for PostgreSQL nodes only."
+        priority:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Promotion priority. Higher values are preferred. Defaults to `100`."
+        nofailover:
+          type: "boolean"
+          description: "Excludes the node from promotion. Defaults to `false`."
+        spare:
+          type: "boolean"
+          description: "Makes the node a spare of an N+1 cluster. Defaults to `false`."
+        tier:
+          type: "integer"
+          format: "int32"
+          maximum: 9
+          minimum: 0
+          description: "Traffic tier. A higher tier receives traffic only when lower tiers have too few available nodes. Defaults to `0`."
+      required:
+      - "address"
+      - "region"
+      - "zone"
+    NodeHealthView:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        status:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "Current verdict. `UNKNOWN` without a quorum."
+        decided:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "Last verdict of a quorum, which routing uses while `status` is `UNKNOWN`."
+        degraded:
+          type: "boolean"
+          description: "Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share."
+        incarnation:
+          type: "integer"
+          format: "int64"
+          description: "Incarnation number. The node must synchronize in its current incarnation before it receives traffic."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last verdict change."
+        rule:
+          type: "string"
+          description: "Human-readable decision rule."
+        reason:
+          type: "string"
+          description: "Human-readable result of applying the rule."
+        quorum:
+          type: "integer"
+          format: "int32"
+          description: "Number of observers that must agree."
+        nextDeadline:
+          type: "string"
+          format: "date-time"
+          description: "Latest time at which the verdict changes if every further check contradicts it."
+        dampedUntil:
+          type: "string"
+          format: "date-time"
+          description: "Time until which a flapping node must pass every check."
+        lostDependency:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks."
+        observers:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/NodeHealthViewObserverEvidence"
+          description: "Opinion and evidence of each observer."
+    NodeHealthViewObserverEvidence:
+      type: "object"
+      properties:
+        observer:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Observer ID."
+        location:
+          type: "string"
+          description: "Location from which the observer runs its checks."
+        live:
+          type: "boolean"
+          description: "Whether the observer has sent a recent heartbeat."
+        isolated:
+          type: "boolean"
+          description: "Whether the observer considers itself cut off from the network."
+        votes:
+          type: "boolean"
+          description: "Whether the observer's opinions count, which requires that it is live and not isolated."
+        opinion:
+          type: "string"
+          enum:
+          - "UP"
+          - "DOWN"
+          description: "This observer's opinion of the node, if it has one."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last opinion change."
+        evidence:
+          $ref: "#/components/schemas/ProbeResult"
+          description: "Check that changed the opinion."
+        lastProbe:
+          $ref: "#/components/schemas/ProbeResult"
+          description: "Latest check. Present only for the observer that served this request."
+    NodeOperationRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal. Required with `force`."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Time to wait for in-flight requests or, when enabling, for the node to receive traffic. Defaults to the cluster's `drainTimeout`, or `holdfast.operations.healthy-timeout` (`2m`) when enabling."
+    NodeParameters:
+      type: "object"
+      properties:
+        digest:
+          type: "string"
+          description: "Digest of the configured parameters. Empty during a change."
+        refused:
+          $ref: "#/components/schemas/NodeParametersRefused"
+          description: "Latest rejected parameter set, if any."
+        pendingRestart:
+          type: "array"
+          items:
+            type: "string"
+          description: "Parameters that take effect only after a restart."
+        ceilings:
+          type: "object"
+          additionalProperties:
+            type: "integer"
+            format: "int64"
+          description: "Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`."
+    NodeParametersRefused:
+      type: "object"
+      properties:
+        digest:
+          type: "string"
+          description: "Digest of the rejected parameter set."
+        reason:
+          type: "string"
+          description: "Error reported by PostgreSQL."
+    NodeTls:
+      type: "object"
+      properties:
+        serverName:
+          type: "string"
+          description: "Name used for SNI and certificate verification. Defaults to the node's host."
+        verify:
+          type: "boolean"
+          description: "Whether to verify the certificate chain and name. Defaults to `true`."
+        ca:
+          type: "string"
+          description: "Trusted CA certificates in PEM format. Defaults to the gateway's JVM trust store."
+    NodeTrafficView:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        takesTraffic:
+          type: "boolean"
+          description: "Whether the routing table allows new requests to the node."
+        left:
+          type: "integer"
+          format: "int32"
+          description: "Number of in-flight requests and open connections."
+        answers:
+          type: "integer"
+          format: "int64"
+          description: "Cumulative number of completed attempts, including those without a response."
+        errors:
+          type: "integer"
+          format: "int64"
+          description: "Cumulative number of attempts with a 5xx status or no response."
+        waited:
+          type: "string"
+          example: "500ms"
+          description: "Cumulative response time of all attempts."
+    NodeView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Zone ID within the region."
+        address:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the node, as `host:port`."
+        weight:
+          type: "integer"
+          format: "int32"
+          description: "Traffic share relative to the other nodes. 0 receives no traffic."
+        tier:
+          type: "integer"
+          format: "int32"
+          description: "Traffic tier. Tier 0 is used first."
+        role:
+          type: "string"
+          enum:
+          - "ACTIVE"
+          - "PRIMARY"
+          - "STANDBY"
+          - "SPARE"
+          description: "Current role in the cluster."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Free-form key-value labels."
+        adminState:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          description: "Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE` is out of service."
+        phase:
+          type: "string"
+          enum:
+          - "SYNCHRONISING"
+          - "SERVING"
+          description: "`SYNCHRONISING` while the node joins, then `SERVING`."
+        health:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "Verdict of the observer quorum."
+        degraded:
+          type: "boolean"
+          description: "Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share."
+        takesTraffic:
+          type: "boolean"
+          description: "Whether the node is eligible for traffic. A gateway may still have ejected it."
+        healthSince:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last verdict change."
+        agent:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the agent, as `host:port`. PostgreSQL nodes only."
+        priority:
+          type: "integer"
+          format: "int32"
+          description: "Promotion priority. Active-passive clusters only."
+        nofailover:
+          type: "boolean"
+          description: "Whether the node is excluded from promotion. Active-passive clusters only."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    ObserverView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Observer ID."
+        location:
+          type: "string"
+          description: "Location from which the observer runs its checks."
+        live:
+          type: "boolean"
+          description: "Whether the observer has sent a recent heartbeat."
+        isolated:
+          type: "boolean"
+          description: "Whether the observer considers itself cut off from the network."
+        votes:
+          type: "boolean"
+          description: "Whether the observer's opinions count, which requires that it is live and not isolated."
+        declaredObservers:
+          type: "integer"
+          format: "int32"
+          description: "Total number of observers in this observer's configuration."
+        heartbeatAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last heartbeat."
+    OpenLoss:
+      type: "object"
+      properties:
+        former:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Former primary."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Epoch in which the new primary was designated."
+        proven:
+          type: "boolean"
+          description: "Whether the new primary is proven to hold every acknowledged write."
+    OperationPlanView:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "DRAIN"
+          - "MAINTENANCE"
+          - "ENABLE"
+          - "ROLLING_RESTART"
+          - "RESTART"
+          description: "Operation type."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Target node. Absent for an operation on a cluster."
+        parameters:
+          type: "object"
+          additionalProperties: {}
+          description: "Options that the operation would use."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/OperationPlanViewPlannedStep"
+          description: "Planned steps in execution order."
+    OperationPlanViewPlannedStep:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          description: "Action, such as `drain`."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Target node, if any."
+    OperationStep:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          description: "Action, such as `drain`."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Target node, if any."
+        state:
+          type: "string"
+          enum:
+          - "PENDING"
+          - "RUNNING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "SKIPPED"
+          description: "Current state of the step."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time. Absent until the step starts."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        detail:
+          type: "string"
+          description: "Human-readable progress."
+    OperationView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          format: "uuid"
+          description: "Operation ID."
+        type:
+          type: "string"
+          enum:
+          - "DRAIN"
+          - "MAINTENANCE"
+          - "ENABLE"
+          - "ROLLING_RESTART"
+          - "RESTART"
+          description: "Operation type."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Target node. Absent for an operation on a cluster."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "WAITING_FOR_OPERATOR"
+          - "CANCELLING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "CANCELLED"
+          description: "Current state. `WAITING_FOR_OPERATOR` requires a confirmation."
+        progressPercent:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of steps completed."
+        cancellable:
+          type: "boolean"
+          description: "Whether the operation can be canceled now."
+        parameters:
+          type: "object"
+          additionalProperties: {}
+          description: "Options with which the operation was started."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/OperationStep"
+          description: "Steps in execution order."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        outcome:
+          type: "string"
+          description: "Human-readable result."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    OrderAnswer:
+      type: "object"
+      properties:
+        number:
+          $ref: "#/components/schemas/OrderNumber"
+          description: "Fencing token of the command."
+        outcome:
+          type: "string"
+          enum:
+          - "IN_PROGRESS"
+          - "DONE"
+          - "FAILED"
+          - "SUPERSEDED"
+          description: "Command status."
+        detail:
+          type: "string"
+          description: "Human-readable result or error."
+        keptDirectory:
+          type: "string"
+          description: "Location of the data directory that a rewind or clone replaced."
+        report:
+          $ref: "#/components/schemas/AgentReport"
+          description: "Node state after the command. Absent when nested in a report."
+    OrderNumber:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Fencing epoch."
+        step:
+          type: "integer"
+          format: "int64"
+          description: "Counter that increases with each change of the primary state, across epochs."
+    PageApplicationView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ApplicationView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageClusterView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ClusterView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageDeploymentView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DeploymentView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageEvacuationView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/EvacuationView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageFailoverReport:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReport"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageGatewayNodeView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/GatewayNodeView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageHostView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/HostView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageJournalEventView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/JournalEventView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageNodeView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/NodeView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageOperationView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/OperationView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageRegionView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RegionView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageRoutingControlView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RoutingControlView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    PageSafetyRuleView:
+      type: "object"
+      properties:
+        items:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/SafetyRuleView"
+          description: "Items on this page."
+        next:
+          type: "string"
+          description: "Cursor to send as `after` for the next page. Absent on the last page."
+    ParametersView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        declared:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Declared PostgreSQL parameters, by name."
+        rollout:
+          $ref: "#/components/schemas/ServicingRollout"
+          description: "Progress of applying the parameters, if any were declared."
+        nodes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ParametersViewOfNode"
+          description: "Parameter state of each node."
+    ParametersViewOfNode:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        current:
+          type: "boolean"
+          description: "Whether exactly the declared parameters are configured and in effect."
+        parameters:
+          $ref: "#/components/schemas/NodeParameters"
+          description: "State reported by the agent. Absent if it is unreachable."
+        silent:
+          type: "string"
+          description: "Error from contacting the node's agent. Absent if it responded."
+    PauseRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          maxLength: 1000
+          minLength: 0
+          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
+          description: "Reason for the pause, shown to other operators."
+      required:
+      - "reason"
+    PauseView:
+      type: "object"
+      properties:
+        paused:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Global pause, if any. Clusters can also be paused individually."
+    PodSet:
+      type: "object"
+      properties:
+        application:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Application ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        release:
+          type: "integer"
+          format: "int64"
+          description: "Number of the deployment that created it."
+        replicas:
+          type: "integer"
+          format: "int32"
+          description: "Desired number of pods."
+        leaving:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          uniqueItems: true
+          description: "Draining nodes, which are removed first."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    Position:
+      type: "object"
+      properties:
+        timeline:
+          type: "integer"
+          format: "int32"
+          description: "PostgreSQL timeline ID."
+        flushed:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last LSN flushed to disk."
+    PostgresCheck:
+      type: "object"
+      properties:
+        user:
+          type: "string"
+          maxLength: 63
+          minLength: 0
+          description: "Login role. Its password is `check.authorization`."
+        database:
+          type: "string"
+          maxLength: 63
+          minLength: 0
+          description: "Database to connect to. Defaults to `postgres`."
+        tls:
+          type: "boolean"
+          description: "Whether TLS is required. Defaults to `false`."
+        role:
+          type: "string"
+          enum:
+          - "PRIMARY"
+          - "STANDBY"
+          - "ANY"
+          description: "Required replication role. Defaults to `ANY`."
+        maximumLag:
+          type: "integer"
+          format: "int64"
+          description: "Maximum WAL lag of a standby, in bytes. Requires `pg_monitor`. Unlimited by default."
+        query:
+          type: "string"
+          description: "One SELECT that must succeed. Defaults to none."
+        expected:
+          type: "string"
+          description: "Required first value of the result, as text. Defaults to any."
+      required:
+      - "database"
+      - "user"
+    PostgresSettings:
+      type: "object"
+      properties:
+        failover:
+          $ref: "#/components/schemas/FailoverPolicy"
+          description: "Failover policy."
+        listeners:
+          $ref: "#/components/schemas/PostgresSettingsListeners"
+          description: "TCP ports that the gateways open for this cluster. Defaults to none."
+        parameters:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "PostgreSQL parameters for all servers, by name. Defaults to none."
+    PostgresSettingsListeners:
+      type: "object"
+      properties:
+        readWrite:
+          type: "integer"
+          format: "int32"
+          description: "Port that routes to the primary. Defaults to none."
+        readOnly:
+          type: "integer"
+          format: "int32"
+          description: "Port that routes to healthy standbys within `maximumLag`. Defaults to none."
+        holdTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time that a new connection waits for a primary. Defaults to `30s`."
+        connectTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Timeout of one connection attempt to a node. Defaults to `1s`."
+        idleTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time after which an idle connection is closed. `0s` disables it. Defaults to `0s`."
+        maxConnections:
+          type: "integer"
+          format: "int32"
+          maximum: 100000
+          minimum: 1
+          description: "Maximum connections per gateway, including waiting ones. Defaults to `1000`."
+        maximumLag:
+          type: "integer"
+          format: "int64"
+          minimum: 0
+          description: "Maximum WAL lag of a standby for read-only connections, in bytes. Defaults to `16777216`."
+        proxyProtocol:
+          type: "string"
+          enum:
+          - "V1"
+          - "V2"
+          description: "PROXY protocol version sent to the nodes. Disabled by default."
+    PrimaryStatus:
+      type: "object"
+      properties:
+        phase:
+          type: "string"
+          enum:
+          - "STEADY"
+          - "SUSPECTED"
+          - "FENCING"
+          - "PROMOTING"
+          - "REPOINTING"
+          - "VERIFYING"
+          - "RECOVERING"
+          - "BLOCKED"
+          description: "Failover phase. `STEADY` is normal operation."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the phase."
+        promise:
+          type: "string"
+          description: "Guarantee that holds in the current phase."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Fencing epoch."
+        primary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the primary."
+        claimed:
+          $ref: "#/components/schemas/Synchronous"
+          description: "Synchronous quorum guaranteed to hold every acknowledged write. Absent for webhook clusters."
+        blocked:
+          $ref: "#/components/schemas/PrimaryStatusBlocked"
+          description: "Reason that failover is blocked, if it is."
+        paused:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Pause of automatic failover for this cluster. Absent unless paused."
+        scheduled:
+          $ref: "#/components/schemas/ScheduledSwitchover"
+          description: "Scheduled switchover, if any."
+        openLosses:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Former primaries that must rejoin before data loss can be measured."
+    PrimaryStatusBlocked:
+      type: "object"
+      properties:
+        code:
+          type: "string"
+          enum:
+          - "PAUSED"
+          - "VERDICT_UNKNOWN"
+          - "PRIMARY_SERVES"
+          - "PRIMARY_NOT_WELL"
+          - "TOO_FEW_STANDBYS"
+          - "NO_CANDIDATE"
+          - "CANDIDATE_BEHIND"
+          - "FORKED_TIMELINE"
+          - "FLAPPING"
+          - "GIVEN_UP_RECENTLY"
+          - "LEASE_RUNS"
+          - "NOT_FENCED"
+          - "LAG_ABOVE_MAXIMUM"
+          - "VERIFICATION_FAILED"
+          - "OPERATION_RUNS"
+          - "STALE_EPOCH"
+          - "STALE_RECORD"
+          - "TOO_LATE"
+          - "REASON_MISSING"
+          - "POINT_OF_NO_RETURN"
+          - "NOTHING_RUNS"
+          - "NODE_IS_PRIMARY"
+          - "NODE_SILENT"
+          description: "Machine-readable reason."
+        reason:
+          type: "string"
+          description: "Human-readable reason."
+        remedy:
+          type: "string"
+          description: "Suggested operator action."
+    PrimaryView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Fencing epoch, which increases whenever the primary may change."
+        phase:
+          type: "string"
+          enum:
+          - "STEADY"
+          - "SUSPECTED"
+          - "FENCING"
+          - "PROMOTING"
+          - "REPOINTING"
+          - "VERIFYING"
+          - "RECOVERING"
+          - "BLOCKED"
+          description: "Failover phase. `STEADY` is normal operation."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the phase."
+        primary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "The only node allowed to be primary in this epoch."
+        confirmed:
+          type: "boolean"
+          description: "Whether the node has been observed as primary since its designation."
+        claimed:
+          $ref: "#/components/schemas/Synchronous"
+          description: "Synchronous quorum guaranteed to hold every acknowledged write."
+        wanted:
+          $ref: "#/components/schemas/Synchronous"
+          description: "Synchronous quorum that PostgreSQL is configured to wait for."
+        durability:
+          type: "string"
+          enum:
+          - "QUORUM"
+          - "ASYNC"
+          - "FENCE"
+          description: "Durability currently in effect."
+        lease:
+          type: "string"
+          example: "500ms"
+          description: "Time that the primary may run without contact with a controller. Absent if it needs no lease."
+        openLosses:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/OpenLoss"
+          description: "Former primaries that must rejoin before data loss can be measured."
+        handover:
+          $ref: "#/components/schemas/Handover"
+          description: "Failover or switchover in progress, if any."
+        blocked:
+          $ref: "#/components/schemas/Refusal"
+          description: "Reason that failover is blocked, if it is."
+        doubtful:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          uniqueItems: true
+          description: "Nodes that must be reinitialized before they count as standbys."
+        servicing:
+          $ref: "#/components/schemas/Servicing"
+          description: "Clones, restarts and parameter changes."
+        paused:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Pause of automatic failover for this cluster. Absent unless paused."
+        pausedEverywhere:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Pause of automatic failover for all clusters. Absent unless paused."
+        scheduled:
+          $ref: "#/components/schemas/ScheduledSwitchover"
+          description: "Scheduled switchover, if any."
+        hooks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/HookRun"
+          description: "Pending hook calls, and hooks that rejected the switchover."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    ProbeResult:
+      type: "object"
+      properties:
+        outcome:
+          type: "string"
+          enum:
+          - "SUCCESS"
+          - "DEGRADED"
+          - "REFUSED"
+          - "UNEXPECTED_ANSWER"
+          - "OVERDUE"
+          - "TIMEOUT"
+          - "UNREACHABLE"
+          description: "Check result. `REFUSED` is a refused connection; `OVERDUE` is a missed heartbeat."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Completion time, by the observer's clock."
+        latency:
+          type: "string"
+          example: "500ms"
+          description: "Duration of the check, rounded up to milliseconds."
+        detail:
+          type: "string"
+          description: "Human-readable observation, up to 300 characters."
+    Problem:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          description: "Problem type URI, which is `urn:holdfast:problem:` followed by the code."
+        title:
+          type: "string"
+          description: "Summary of the problem type."
+        status:
+          type: "integer"
+          format: "int32"
+          description: "HTTP status code."
+        detail:
+          type: "string"
+          description: "Human-readable cause and remedy."
+        code:
+          type: "string"
+          enum:
+          - "malformed-request"
+          - "malformed-document"
+          - "unknown-field"
+          - "invalid-value"
+          - "unauthenticated"
+          - "forbidden"
+          - "not-found"
+          - "region-not-found"
+          - "cluster-not-found"
+          - "node-not-found"
+          - "operation-not-found"
+          - "failover-not-found"
+          - "safety-rule-not-found"
+          - "host-not-found"
+          - "application-not-found"
+          - "deployment-not-found"
+          - "evacuation-not-found"
+          - "no-primary"
+          - "no-route"
+          - "method-not-allowed"
+          - "not-acceptable"
+          - "request-timeout"
+          - "region-in-use"
+          - "zone-in-use"
+          - "route-taken"
+          - "listener-taken"
+          - "published-name-taken"
+          - "node-in-other-cluster"
+          - "operation-in-progress"
+          - "operation-not-waiting"
+          - "host-in-use"
+          - "region-off"
+          - "no-room"
+          - "deployment-in-progress"
+          - "deployment-not-in-state"
+          - "evacuation-in-progress"
+          - "evacuation-not-in-state"
+          - "last-region"
+          - "safety-rule-broken"
+          - "safety-rule-needs-it"
+          - "last-healthy-node"
+          - "cluster-not-ready"
+          - "failover-refused"
+          - "stale-order"
+          - "node-is-primary"
+          - "wrong-kind-of-cluster"
+          - "wrong-node"
+          - "wrong-host"
+          - "order-in-progress"
+          - "ordered-otherwise"
+          - "stale-version"
+          - "already-exists"
+          - "document-too-large"
+          - "unsupported-media-type"
+          - "validation-failed"
+          - "idempotency-key-reused"
+          - "too-many-requests"
+          - "internal-error"
+          - "bad-gateway"
+          - "store-unavailable"
+          - "service-unavailable"
+          - "order-not-persisted"
+          - "no-node-available"
+          - "cluster-overloaded"
+          - "gateway-timeout"
+          description: "Stable, machine-readable error code."
+        errors:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FieldError"
+          description: "Invalid fields. Empty if the error concerns no particular field."
+        refusal:
+          type: "string"
+          enum:
+          - "PAUSED"
+          - "VERDICT_UNKNOWN"
+          - "PRIMARY_SERVES"
+          - "PRIMARY_NOT_WELL"
+          - "TOO_FEW_STANDBYS"
+          - "NO_CANDIDATE"
+          - "CANDIDATE_BEHIND"
+          - "FORKED_TIMELINE"
+          - "FLAPPING"
+          - "GIVEN_UP_RECENTLY"
+          - "LEASE_RUNS"
+          - "NOT_FENCED"
+          - "LAG_ABOVE_MAXIMUM"
+          - "VERIFICATION_FAILED"
+          - "OPERATION_RUNS"
+          - "STALE_EPOCH"
+          - "STALE_RECORD"
+          - "TOO_LATE"
+          - "REASON_MISSING"
+          - "POINT_OF_NO_RETURN"
+          - "NOTHING_RUNS"
+          - "NODE_IS_PRIMARY"
+          - "NODE_SILENT"
+          description: "Rejection code. Present when `code` is `failover-refused`."
+        traceId:
+          type: "string"
+          description: "Trace ID that identifies the request in logs."
+    Publication:
+      type: "object"
+      properties:
+        dns:
+          $ref: "#/components/schemas/PublicationDns"
+          description: "Publishes A and AAAA records by dynamic DNS update. Disabled by default."
+        kubernetes:
+          $ref: "#/components/schemas/PublicationKubernetes"
+          description: "Publishes Kubernetes Services without selectors. Disabled by default."
+    PublicationDns:
+      type: "object"
+      properties:
+        zone:
+          type: "string"
+          example: "orders.example.org."
+          description: "DNS zone to update."
+        primary:
+          type: "string"
+          example: "orders.example.org."
+          description: "Name that resolves to the primary."
+        standbys:
+          type: "string"
+          example: "orders.example.org."
+          description: "Name that resolves to the serving standbys."
+        nodes:
+          type: "string"
+          example: "orders.example.org."
+          description: "Name that resolves to all serving nodes of a cluster without a primary."
+        ttl:
+          type: "string"
+          example: "500ms"
+          description: "TTL of the records, a duration in whole seconds. Defaults to `5s`."
+      required:
+      - "zone"
+    PublicationKubernetes:
+      type: "object"
+      properties:
+        namespace:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Namespace of the Services."
+        primary:
+          type: "string"
+          description: "Name of the Service for the primary."
+        standbys:
+          type: "string"
+          description: "Name of the Service for the serving standbys."
+        port:
+          type: "integer"
+          format: "int32"
+          maximum: 65535
+          minimum: 1
+          description: "Port of the Services. Defaults to `5432`."
+      required:
+      - "namespace"
+    PublicationView:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Current epoch. Absent while the primary is uncertain."
+        primary:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address to publish for the primary."
+        standbys:
+          type: "array"
+          items:
+            type: "string"
+            example: "10.0.0.7:8080"
+          description: "Addresses to publish for read-only clients."
+        places:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/PublicationViewPlace"
+          description: "State of each DNS or Kubernetes target."
+    PublicationViewPlace:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "Name of the target."
+        state:
+          type: "string"
+          enum:
+          - "IN_FORCE"
+          - "KEPT"
+          - "BEHIND"
+          - "NEWER_THAN_STORE"
+          - "UNREACHABLE"
+          description: "`IN_FORCE` is up to date, `BEHIND` awaits an update, and `KEPT` is left unchanged while the primary is uncertain."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Published epoch. Absent if nothing is published."
+        published:
+          type: "object"
+          additionalProperties:
+            type: "array"
+            items:
+              type: "string"
+            uniqueItems: true
+          description: "Published addresses, by name."
+        wanted:
+          type: "object"
+          additionalProperties:
+            type: "array"
+            items:
+              type: "string"
+            uniqueItems: true
+          description: "Desired addresses, by name. Absent while the primary is uncertain."
+        trouble:
+          type: "string"
+          description: "Error from contacting the target."
+    RateLimit:
+      type: "object"
+      properties:
+        requests:
+          type: "integer"
+          format: "int32"
+          maximum: 1000000
+          minimum: 1
+          description: "Requests allowed per client and gateway in each period. Excess requests receive 429."
+        per:
+          type: "string"
+          example: "500ms"
+          description: "Length of the period. Defaults to `1s`."
+        burst:
+          type: "integer"
+          format: "int32"
+          maximum: 1000000
+          minimum: 1
+          description: "Requests allowed at once after an idle period. Defaults to the value of `requests`."
+        client:
+          $ref: "#/components/schemas/RateLimitClient"
+          description: "How clients are identified. Defaults to the client address."
+      required:
+      - "requests"
+    RateLimitClient:
+      type: "object"
+      properties:
+        header:
+          type: "string"
+          maxLength: 100
+          minLength: 0
+          pattern: "[A-Za-z0-9!#$%&'*+.^_`|~-]+"
+          description: "Trusted header that identifies the client. Requests without it use the client address."
+      required:
+      - "header"
+    RedisCheck:
+      type: "object"
+      properties:
+        role:
+          type: "string"
+          enum:
+          - "MASTER"
+          - "REPLICA"
+          description: "Required replication role. Defaults to any."
+    Refusal:
+      type: "object"
+      properties:
+        code:
+          type: "string"
+          enum:
+          - "PAUSED"
+          - "VERDICT_UNKNOWN"
+          - "PRIMARY_SERVES"
+          - "PRIMARY_NOT_WELL"
+          - "TOO_FEW_STANDBYS"
+          - "NO_CANDIDATE"
+          - "CANDIDATE_BEHIND"
+          - "FORKED_TIMELINE"
+          - "FLAPPING"
+          - "GIVEN_UP_RECENTLY"
+          - "LEASE_RUNS"
+          - "NOT_FENCED"
+          - "LAG_ABOVE_MAXIMUM"
+          - "VERIFICATION_FAILED"
+          - "OPERATION_RUNS"
+          - "STALE_EPOCH"
+          - "STALE_RECORD"
+          - "TOO_LATE"
+          - "REASON_MISSING"
+          - "POINT_OF_NO_RETURN"
+          - "NOTHING_RUNS"
+          - "NODE_IS_PRIMARY"
+          - "NODE_SILENT"
+          description: "Machine-readable reason."
+        reason:
+          type: "string"
+          description: "Human-readable reason."
+    RegionDeclaration:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID. Optional; must match the path."
+        displayName:
+          type: "string"
+          description: "Human-readable name. Defaults to the ID."
+        zones:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 100
+          minItems: 0
+          description: "Failure domains within the region."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Free-form key-value labels. Defaults to none."
+      required:
+      - "zones"
+    RegionHealthView:
+      type: "object"
+      properties:
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        state:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "State of the region's routing control."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of its normal traffic that the region receives while it is on."
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes expected to serve."
+        down:
+          type: "integer"
+          format: "int32"
+          description: "Number of those nodes that observers report down."
+        failure:
+          type: "string"
+          description: "Reason that the region is considered failed. Absent while healthy."
+        impact:
+          $ref: "#/components/schemas/Impact"
+          description: "Estimated impact of losing the region now."
+        evacuation:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "ID of the evacuation in progress, if any."
+    RegionMatrixView:
+      type: "object"
+      properties:
+        links:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RegionMatrixViewLink"
+          description: "Connectivity between regions, measured by regional gateways."
+        sights:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RegionMatrixViewSight"
+          description: "Reachability of each region from each observer."
+        replication:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ReplicationView"
+          description: "Replication state of databases that span regions."
+    RegionMatrixViewLink:
+      type: "object"
+      properties:
+        from:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Source region."
+        to:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Destination region."
+        latency:
+          type: "string"
+          example: "500ms"
+          description: "Lowest time to connect among the source region's gateways. Absent if none can connect."
+        lossPercent:
+          type: "number"
+          format: "double"
+          description: "Highest percentage of failed connection attempts among those gateways."
+    RegionMatrixViewSight:
+      type: "object"
+      properties:
+        observer:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Observer ID."
+        location:
+          type: "string"
+          description: "Location from which the observer runs its checks."
+        votes:
+          type: "boolean"
+          description: "Whether the observer's opinions count, which requires that it is live and not isolated."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Observed region."
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes in the region that the observer may check."
+        down:
+          type: "integer"
+          format: "int32"
+          description: "Number of those nodes that it considers down."
+    RegionPreference:
+      type: "object"
+      properties:
+        policy:
+          type: "string"
+          enum:
+          - "WEIGHTED"
+          - "PRIORITY"
+          - "LATENCY"
+          - "GEOGRAPHIC"
+          - "OWN"
+          description: "Selects the preferred region by node weights (`WEIGHTED`), declared sequence (`PRIORITY`), connect time (`LATENCY`), client subnet (`GEOGRAPHIC`) or gateway location (`OWN`). Defaults to `WEIGHTED`."
+        order:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 100
+          minItems: 0
+          description: "Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `OWN`. Unlisted regions come last."
+        clients:
+          type: "object"
+          additionalProperties:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Preferred region by client CIDR for `GEOGRAPHIC`. The longest prefix wins."
+    RegionView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        displayName:
+          type: "string"
+          description: "Human-readable name."
+        zones:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Failure domains within the region."
+        labels:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Free-form key-value labels."
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    RegionalCheck:
+      type: "object"
+      properties:
+        port:
+          type: "integer"
+          format: "int32"
+          description: "Overrides `check.port` in this region."
+        interval:
+          type: "string"
+          example: "500ms"
+          description: "Overrides `check.interval` in this region."
+        fastInterval:
+          type: "string"
+          example: "500ms"
+          description: "Overrides `check.fastInterval` in this region."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Overrides `check.timeout` in this region."
+        rise:
+          type: "integer"
+          format: "int32"
+          description: "Overrides `check.rise` in this region."
+        fall:
+          type: "integer"
+          format: "int32"
+          description: "Overrides `check.fall` in this region."
+        degradedAfter:
+          type: "string"
+          example: "500ms"
+          description: "Overrides `check.degradedAfter` in this region."
+    ReinitialiseRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
+    Release:
+      type: "object"
+      properties:
+        version:
+          type: "string"
+          maxLength: 100
+          minLength: 0
+          description: "Free-form version label."
+        artifact:
+          $ref: "#/components/schemas/Artifact"
+          description: "File to run on hosts."
+        command:
+          type: "array"
+          items:
+            type: "string"
+            maxLength: 4096
+            minLength: 0
+          maxItems: 100
+          minItems: 0
+          description: "Program and arguments. On hosts, `{artifact}`, `{port}`, `{node}` and `{region}` are substituted. Optional for containers."
+        environment:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Environment variables. `PORT` is set automatically. Defaults to none."
+        container:
+          $ref: "#/components/schemas/Container"
+          description: "Container to run in Kubernetes."
+        chart:
+          $ref: "#/components/schemas/Chart"
+          description: "Helm chart with one Deployment to run in Kubernetes."
+      required:
+      - "version"
+    ReloadAnswer:
+      type: "object"
+      properties:
+        pendingRestart:
+          type: "array"
+          items:
+            type: "string"
+          description: "Parameters that take effect only after a restart."
+        errors:
+          type: "array"
+          items:
+            type: "string"
+          description: "Rejected settings, each with file, line, name and reason. The previous values stay in effect."
+        failure:
+          type: "string"
+          description: "Reason that the files were not reloaded. Absent on success."
+    ReloadView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        nodes:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ReloadViewOfNode"
+          description: "Result for each node."
+    ReloadViewOfNode:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        result:
+          $ref: "#/components/schemas/ReloadAnswer"
+          description: "Reload result. Absent in a dry run or if the agent is unreachable."
+        silent:
+          type: "string"
+          description: "Error from contacting the node's agent. Absent if it responded."
+    ReplicationView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        primary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the primary."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region of the primary."
+        standbys:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ReplicationViewStandby"
+          description: "Replication state of each standby."
+    ReplicationViewStandby:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        lagBytes:
+          type: "integer"
+          format: "int64"
+          description: "WAL not yet flushed by the standby, in bytes. Absent if unknown."
+        receives:
+          type: "boolean"
+          description: "Whether the standby is streaming WAL."
+    Resources:
+      type: "object"
+      properties:
+        cpu:
+          type: "string"
+          description: "CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none."
+        memory:
+          type: "string"
+          description: "Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit."
+    RestartHook:
+      type: "object"
+      properties:
+        url:
+          type: "string"
+          maxLength: 2048
+          minLength: 0
+          pattern: "https?://[\\x21-\\x7e]+"
+          description: "URL that receives a POST, with `{node}` substituted. 200 or 204 means that the old process has exited; after 202 the call is repeated."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Timeout of one call. Defaults to `60s`."
+        authorization:
+          type: "string"
+          description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
+      required:
+      - "url"
+    Retries:
+      type: "object"
+      properties:
+        maxAttempts:
+          type: "integer"
+          format: "int32"
+          maximum: 10
+          minimum: 1
+          description: "Maximum attempts, each on a different node. 1 disables retries. Defaults to `3`."
+        perTryTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time that an idempotent request waits for response headers before another node is attempted. Defaults to `1s`."
+        hedge:
+          type: "boolean"
+          description: "Whether safe requests to an unresponsive node are hedged on another node. Defaults to `true`."
+        requestTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed until response headers over all attempts, after which the client receives 504. Defaults to `30s`."
+        budgetPercent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Retry budget, as a percentage of the requests in the last 10 seconds. Defaults to `20`."
+        budgetMinimumPerSecond:
+          type: "integer"
+          format: "int32"
+          maximum: 10000
+          minimum: 0
+          description: "Retries per second allowed regardless of traffic. Defaults to `3`."
+    RollingRestartRequest:
+      type: "object"
+      properties:
+        maxUnavailable:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Maximum number of nodes out of service at once. Defaults to `1`."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal. Required with `force`."
+        nodes:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          maxItems: 1000
+          minItems: 0
+          description: "Nodes to restart, in any administrative state. Defaults to all enabled nodes."
+        restartTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed for each node to restart, and again to pass its checks. Defaults to `holdfast.operations.restart-timeout` (`5m`)."
+        healthyTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time then allowed for each node to receive traffic or replicate. Defaults to `holdfast.operations.healthy-timeout` (`2m`)."
+        primary:
+          type: "string"
+          enum:
+          - "SWITCHOVER"
+          - "IN_PLACE"
+          description: "Whether a PostgreSQL primary switches over first or restarts in place. Defaults to `SWITCHOVER`."
+    Rollout:
+      type: "object"
+      properties:
+        phase:
+          type: "string"
+          enum:
+          - "WAITING"
+          - "DEPLOYING"
+          - "KEEPING"
+          - "DONE"
+          - "RETURNING"
+          - "RETURNED"
+          description: "Phase in this region. `KEEPING` retains the old instances for a fast rollback; `RETURNING` and `RETURNED` are a rollback in progress and completed."
+        before:
+          type: "integer"
+          format: "int64"
+          description: "Number of the region's previous deployment, if any."
+        step:
+          type: "integer"
+          format: "int32"
+          description: "Current strategy step, starting at 0."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of the region's traffic routed to the new release."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the phase or step."
+        holding:
+          type: "string"
+          format: "date-time"
+          description: "Time since which the step's instances have been ready."
+        ready:
+          type: "integer"
+          format: "int32"
+          description: "Highest number of instances of the target release that were ready at once."
+        progressedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last progress."
+        promoted:
+          type: "boolean"
+          description: "Whether an operator has ended the current hold."
+        failure:
+          type: "string"
+          description: "Failure that caused the rollback, if any."
+    RolloutPlan:
+      type: "object"
+      properties:
+        strategy:
+          $ref: "#/components/schemas/Strategy"
+          description: "Strategy within each region."
+        waves:
+          type: "array"
+          items:
+            type: "array"
+            items:
+              type: "string"
+              example: "shop-1"
+              pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+            minItems: 1
+          maxItems: 100
+          minItems: 0
+          description: "Groups of regions, deployed in sequence. Unlisted regions go last. Defaults to all regions at once."
+        bakeTime:
+          type: "string"
+          example: "500ms"
+          description: "Time that a wave must stay healthy before the next starts. Defaults to `1m`."
+        progressDeadline:
+          type: "string"
+          example: "500ms"
+          description: "Time without progress after which a region fails. Defaults to `10m`."
+        onFailure:
+          type: "string"
+          enum:
+          - "CONTINUE"
+          - "HALT"
+          - "ROLLBACK_ALL"
+          description: "Action in the other regions when one fails. The failed region always rolls back. Defaults to `HALT`."
+    Route:
+      type: "object"
+      properties:
+        host:
+          type: "string"
+          maxLength: 253
+          minLength: 0
+          pattern: "(?!.{254})(\\*|(\\*\\.)?[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*)"
+          description: "Host name, `*.domain`, or `*` for any host. The most specific match wins. Defaults to `*`."
+        pathPrefix:
+          type: "string"
+          maxLength: 1024
+          minLength: 0
+          pattern: "/(?!.*//|/)[A-Za-z0-9._~!$&'()+,;=:@%/-]*"
+          description: "Prefix of whole path segments. The longest match wins. Defaults to `/`."
+        nodes:
+          type: "object"
+          additionalProperties:
+            type: "string"
+          description: "Labels that a node must have to receive these requests. Defaults to none."
+        priority:
+          type: "string"
+          enum:
+          - "LOW"
+          - "NORMAL"
+          - "HIGH"
+          description: "Load shedding priority. `LOW` is rejected first. Defaults to `NORMAL`."
+        rateLimit:
+          $ref: "#/components/schemas/RateLimit"
+          description: "Rate limit per client. Defaults to none."
+    RoutingControlRequest:
+      type: "object"
+      properties:
+        state:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "New state. `OFF` stops new requests."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of its normal traffic that the region receives. Defaults to `100`."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal. Required with `force` or `override`."
+      required:
+      - "state"
+    RoutingControlView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "eu/shop"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+          description: "Control ID, as `region` or `region/cluster`."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID. Absent for the control of a whole region."
+        state:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "State of this control. A region that is `OFF` overrides its cluster controls."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of its normal traffic that the region receives while it is on."
+        changedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last change, if any."
+        changedBy:
+          type: "string"
+          description: "User or service that made the last change."
+        reason:
+          type: "string"
+          description: "Reason given for the last change."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change, or 0 if never changed."
+    RoutingControlsRequest:
+      type: "object"
+      properties:
+        controls:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/RoutingControlsRequestTurn"
+          maxItems: 100
+          minItems: 0
+          description: "Changes to apply atomically."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal. Required with `force` or `override`."
+      required:
+      - "controls"
+    RoutingControlsRequestTurn:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "eu/shop"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+          description: "Control ID, as `region` or `region/cluster`."
+        state:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "New state. `OFF` stops new requests."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of its normal traffic that the region receives. Defaults to `100`."
+      required:
+      - "id"
+      - "state"
+    SafetyRuleDeclaration:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "two-regions"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Rule ID. Optional; must match the path."
+        controls:
+          type: "array"
+          items:
+            type: "string"
+            example: "eu/shop"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+          maxItems: 100
+          minItems: 0
+          description: "IDs of the routing controls covered."
+        atLeast:
+          type: "integer"
+          format: "int32"
+          description: "Minimum number of controls that must stay on. Set at least one of `atLeast`, `masterSwitch` and `waitPeriod`."
+        masterSwitch:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "Switch that must be `ON` for the controls to change. Defaults to none."
+        waitPeriod:
+          type: "string"
+          example: "500ms"
+          description: "Minimum time between changes to the controls. Defaults to `0s`."
+      required:
+      - "controls"
+    SafetyRuleView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "two-regions"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Rule ID."
+        controls:
+          type: "array"
+          items:
+            type: "string"
+            example: "eu/shop"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)?"
+          description: "IDs of the routing controls covered."
+        atLeast:
+          type: "integer"
+          format: "int32"
+          description: "Minimum number of controls that must stay on."
+        masterSwitch:
+          type: "string"
+          enum:
+          - "ON"
+          - "OFF"
+          description: "Switch that must be `ON` for the controls to change."
+        waitPeriod:
+          type: "string"
+          example: "500ms"
+          description: "Minimum time between changes to the controls."
+        builtIn:
+          type: "boolean"
+          description: "Whether this is a built-in rule, which cannot be changed or overridden."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    Scaling:
+      type: "object"
+      properties:
+        min:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Minimum number of instances. Defaults to `1`."
+        max:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 1
+          description: "Maximum number of instances."
+        nodeRate:
+          type: "integer"
+          format: "int32"
+          description: "Target requests per second per instance. Defaults to none."
+        latency:
+          type: "string"
+          example: "500ms"
+          description: "Target mean response time. Defaults to none."
+        cpu:
+          type: "integer"
+          format: "int32"
+          description: "Target CPU usage per instance, in percent of one core. Defaults to none."
+        stabilizationWindow:
+          type: "string"
+          example: "500ms"
+          description: "Time that load must stay low before scaling down. Defaults to `5m`."
+      required:
+      - "max"
+    ScheduledSwitchover:
+      type: "object"
+      properties:
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Scheduled start time."
+        from:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Primary to replace. The schedule is void if the primary changes first."
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node to promote. If absent, the best standby is chosen."
+        by:
+          type: "string"
+          description: "User who scheduled the switchover."
+        reason:
+          type: "string"
+          description: "Reason given. May be empty."
+    ServerRestartRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal. Required with `force`."
+        primary:
+          type: "string"
+          enum:
+          - "SWITCHOVER"
+          - "IN_PLACE"
+          description: "Whether a primary switches over first or restarts in place. Defaults to `SWITCHOVER`."
+        restartTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time allowed for the restart. Defaults to `5m`, or `1m` for a primary restarted in place."
+        healthyTimeout:
+          type: "string"
+          example: "500ms"
+          description: "Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`)."
+    Servicing:
+      type: "object"
+      properties:
+        clones:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/ServicingClone"
+          description: "Pending reinitializations, by node ID."
+        restarts:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/ServicingRestart"
+          description: "Latest restart of each node, by node ID."
+        rollout:
+          $ref: "#/components/schemas/ServicingRollout"
+          description: "Progress of applying the declared parameters, if any."
+    ServicingClone:
+      type: "object"
+      properties:
+        since:
+          $ref: "#/components/schemas/OrderNumber"
+          description: "Fencing token of the request. Earlier clones do not satisfy it."
+        by:
+          type: "string"
+          description: "User who requested the clone."
+        reason:
+          type: "string"
+          description: "Reason given."
+    ServicingRestart:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Restart ID. A server restarts at most once per ID."
+        by:
+          type: "string"
+          description: "User or service that requested the restart."
+        until:
+          type: "string"
+          format: "date-time"
+          description: "Deadline after which the restart is aborted."
+        state:
+          type: "string"
+          enum:
+          - "ORDERED"
+          - "DONE"
+          - "GIVEN_UP"
+          description: "`ORDERED` is pending, `DONE` is completed, and `GIVEN_UP` is aborted."
+        detail:
+          type: "string"
+          description: "Reason that the restart was aborted. Otherwise empty."
+    ServicingRollout:
+      type: "object"
+      properties:
+        digest:
+          type: "string"
+          description: "Digest of the declared parameters."
+        names:
+          type: "array"
+          items:
+            type: "string"
+          uniqueItems: true
+          description: "Parameters being set or removed."
+        stage:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "DONE"
+          - "STOPPED"
+          description: "Progress. `STOPPED` means that a server rejected the parameters."
+        detail:
+          type: "string"
+          description: "Reason that the rollout stopped. Otherwise empty."
+    SpareSettings:
+      type: "object"
+      properties:
+        required:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares."
+        stabilisation:
+          type: "string"
+          example: "500ms"
+          description: "Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`."
+    SpareWorkTakeover:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Epoch in which the activation started."
+        spare:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the spare."
+        lost:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that the spare replaces, if any."
+        cause:
+          type: "string"
+          description: "Human-readable cause."
+        step:
+          type: "string"
+          enum:
+          - "FENCING"
+          - "PROMOTING"
+          - "VERIFYING"
+          description: "Current step."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the step."
+        blocked:
+          type: "string"
+          description: "Reason that the step is overdue, if it is."
+    SparesStatus:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Counter that increases with each activation or release."
+        lacking:
+          type: "integer"
+          format: "int32"
+          description: "Number of missing nodes for which no spare is left."
+        active:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ClusterSparesActivation"
+          description: "Spares that receive traffic."
+        called:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/SpareWorkTakeover"
+          description: "Spares whose activation through webhooks is in progress."
+        paused:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Pause of automatic failover for this cluster. Absent unless paused."
+    SparesView:
+      type: "object"
+      properties:
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Counter that increases with each activation or release."
+        required:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes that must receive traffic."
+        serving:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes that receive traffic, including active spares."
+        lacking:
+          type: "integer"
+          format: "int32"
+          description: "Number of missing nodes for which no spare is left."
+        active:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/ClusterSparesActivation"
+          description: "Spares that receive traffic."
+        called:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/SpareWorkTakeover"
+          description: "Spares whose activation through webhooks is in progress."
+        rejoining:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Released spares and fenced nodes that have yet to rejoin."
+        ready:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Spares available for activation."
+        paused:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Pause of automatic failover for this cluster. Absent unless paused."
+        pausedEverywhere:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Pause of automatic failover for all clusters. Absent unless paused."
+        next:
+          type: "array"
+          items:
+            type: "string"
+          description: "Human-readable decisions that would be made now."
+    StandbyView:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "Application name of the standby, which is its node ID."
+        state:
+          type: "string"
+          description: "WAL sender state, such as `streaming` or `catchup`."
+        syncState:
+          type: "string"
+          description: "One of `async`, `potential`, `sync` and `quorum`."
+        sent:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last LSN sent to the standby."
+        written:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last LSN written by the standby."
+        flushed:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last LSN flushed by the standby."
+        replayed:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last LSN replayed by the standby."
+        silentMillis:
+          type: "integer"
+          format: "int64"
+          description: "Time since the standby's last reply, in milliseconds."
+    StatusView:
+      type: "object"
+      properties:
+        tableRevision:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of this gateway's routing table."
+        storeInContact:
+          type: "boolean"
+          description: "Whether the store is reachable. If not, this is the last known state."
+        pausedEverywhere:
+          $ref: "#/components/schemas/ClusterPrimaryPause"
+          description: "Pause of automatic failover for all clusters. Absent unless paused."
+        regions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StatusViewRegionStatus"
+          description: "Status of each region."
+        clusters:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StatusViewClusterStatus"
+          description: "Status of each cluster."
+    StatusViewClusterStatus:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID."
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes."
+        healthy:
+          type: "integer"
+          format: "int32"
+          description: "Number of healthy nodes."
+        takingTraffic:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes to which this gateway routes."
+        panic:
+          type: "boolean"
+          description: "Whether so few nodes are available that this gateway routes to all of them, regardless of health."
+        primary:
+          $ref: "#/components/schemas/PrimaryStatus"
+          description: "Primary state of an active-passive cluster."
+        spares:
+          $ref: "#/components/schemas/SparesStatus"
+          description: "Spare state of an N+1 cluster."
+        fault:
+          $ref: "#/components/schemas/Fault"
+          description: "Injected fault, which may have expired."
+        lostDependency:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks."
+        members:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StatusViewNodeStatus"
+          description: "Nodes, sorted by ID."
+    StatusViewNodeStatus:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID."
+        region:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        zone:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Zone ID within the region."
+        address:
+          type: "string"
+          example: "10.0.0.7:8080"
+          description: "Address of the node, as `host:port`."
+        weight:
+          type: "integer"
+          format: "int32"
+          description: "Traffic share relative to the other nodes. 0 receives no traffic."
+        role:
+          type: "string"
+          enum:
+          - "ACTIVE"
+          - "PRIMARY"
+          - "STANDBY"
+          - "SPARE"
+          description: "Current role in the cluster."
+        adminState:
+          type: "string"
+          enum:
+          - "ENABLED"
+          - "DRAINING"
+          - "MAINTENANCE"
+          description: "Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE` is out of service."
+        phase:
+          type: "string"
+          enum:
+          - "SYNCHRONISING"
+          - "SERVING"
+          description: "`SYNCHRONISING` while the node joins, then `SERVING`."
+        health:
+          type: "string"
+          enum:
+          - "HEALTHY"
+          - "UNHEALTHY"
+          - "UNKNOWN"
+          description: "Verdict of the observer quorum."
+        degraded:
+          type: "boolean"
+          description: "Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Time of the last verdict change."
+        reason:
+          type: "string"
+          description: "Human-readable reason for the verdict."
+        takesTraffic:
+          type: "boolean"
+          description: "Whether this gateway sends new requests to the node."
+        outstanding:
+          type: "integer"
+          format: "int32"
+          description: "Number of in-flight requests from this gateway."
+        ejectedUntil:
+          type: "string"
+          format: "date-time"
+          description: "End of the node's ejection by this gateway. Absent unless ejected."
+    StatusViewRegionStatus:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Region ID."
+        displayName:
+          type: "string"
+          description: "Human-readable name."
+        zones:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Failure domains within the region."
+        "off":
+          type: "boolean"
+          description: "Whether the region's routing control is off."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of its normal traffic that the region receives while it is on."
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes in all clusters."
+        takingTraffic:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes to which this gateway routes."
+    StickyCookie:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          maxLength: 100
+          minLength: 0
+          pattern: "[A-Za-z0-9!#$%&'*+.^_`|~-]+"
+          description: "Cookie name."
+        maxAge:
+          type: "string"
+          example: "500ms"
+          description: "Cookie lifetime, up to `400d`. By default, it expires when the browser closes."
+        keeps:
+          type: "string"
+          enum:
+          - "NODE"
+          - "REGION"
+          description: "Whether clients stay on a node or in a region. Defaults to `NODE`."
+      required:
+      - "name"
+    Strategy:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "ROLLING"
+          - "BLUE_GREEN"
+          - "CANARY"
+          description: "Deployment strategy. Defaults to `ROLLING`."
+        maxSurge:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Maximum number of instances above the desired count. Defaults to `1`."
+        maxUnavailable:
+          type: "integer"
+          format: "int32"
+          maximum: 1000
+          minimum: 0
+          description: "Maximum number of serving instances below the desired count. Defaults to `0`."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/StrategyStep"
+          maxItems: 50
+          minItems: 0
+          description: "Traffic steps. Defaults to 10, 25, 50 and 100 percent for `1m` each (`CANARY`), or 0 percent for `10s` and then 100 (`BLUE_GREEN`)."
+        scaleDownDelay:
+          type: "string"
+          example: "500ms"
+          description: "Time that old instances are retained for a fast rollback. Defaults to `10m`."
+        analysis:
+          $ref: "#/components/schemas/StrategyAnalysis"
+          description: "Thresholds for comparing the new release with the previous one."
+    StrategyAnalysis:
+      type: "object"
+      properties:
+        maxErrorPercent:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Allowed increase of the error rate, in percentage points. Applies from five errors. Defaults to `5`."
+        maxSlowdown:
+          type: "number"
+          format: "double"
+          maximum: 1000
+          minimum: 1
+          description: "Allowed ratio of mean response times. Increases of up to 50 ms always pass. Defaults to `2`."
+        minRequests:
+          type: "integer"
+          format: "int32"
+          maximum: 1000000
+          minimum: 1
+          description: "Number of requests required before the release is evaluated. Defaults to `20`."
+    StrategyStep:
+      type: "object"
+      properties:
+        share:
+          type: "integer"
+          format: "int32"
+          maximum: 100
+          minimum: 0
+          description: "Percentage of the region's traffic routed to the new release."
+        hold:
+          type: "string"
+          example: "500ms"
+          description: "Time that the step must stay healthy. Defaults to `1m`."
+        approval:
+          type: "boolean"
+          description: "Whether an operator must also promote the step. Defaults to `false`."
+      required:
+      - "share"
+    SwitchoverRequest:
+      type: "object"
+      properties:
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node to promote. Defaults to the best standby."
+        at:
+          type: "string"
+          format: "date-time"
+          description: "Start time, at most 30 days ahead. Defaults to now."
+        reason:
+          type: "string"
+          description: "Reason, recorded in the journal."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
+    SynchronisationHook:
+      type: "object"
+      properties:
+        path:
+          type: "string"
+          maxLength: 2048
+          minLength: 0
+          pattern: "/[\\x21-\\x7e]*"
+          description: "Path on the node that is polled with GET until it returns 200."
+        interval:
+          type: "string"
+          example: "500ms"
+          description: "Time between requests. Defaults to `1s`."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Timeout of one request. Defaults to `2s`."
+      required:
+      - "path"
+    Synchronous:
+      type: "object"
+      properties:
+        required:
+          type: "integer"
+          format: "int32"
+          description: "Number of standbys that must flush a commit before it is acknowledged. 0 gives no guarantee."
+        standbys:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          uniqueItems: true
+          description: "Standbys that count toward the quorum."
+    TalkCheck:
+      type: "object"
+      properties:
+        send:
+          type: "string"
+          description: "Text sent after connecting. Defaults to none."
+        expect:
+          type: "string"
+          description: "Text required in the response. Defaults to none, so connecting is sufficient."
+    WebhookSettings:
+      type: "object"
+      properties:
+        fence:
+          type: "string"
+          description: "URL that stops a node from serving. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all URLs."
+        promote:
+          type: "string"
+          maxLength: 2048
+          minLength: 0
+          pattern: "https?://[\\x21-\\x7e]+"
+          description: "URL that makes a node active. 200 or 204 confirms it."
+        verify:
+          type: "string"
+          description: "URL that verifies the new active node. Defaults to none, so the health check decides."
+        rejoin:
+          type: "string"
+          description: "URL that returns a node to the cluster as a standby or spare. Defaults to none."
+        primary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that is active when the cluster is declared. Defaults to the node with the highest priority."
+        timeout:
+          type: "string"
+          example: "500ms"
+          description: "Timeout of one call. Defaults to `5s`."
+        authorization:
+          type: "string"
+          description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
+        timing:
+          $ref: "#/components/schemas/FailoverPolicyTiming"
+          description: "Timeouts of the failover phases."
+        flapping:
+          $ref: "#/components/schemas/FailoverPolicyFlapping"
+          description: "Limit on repeated automatic failovers."
+        hooks:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverHook"
+          maxItems: 10
+          minItems: 0
+          description: "HTTP hooks called before or after a failover or switchover. Defaults to none."
+      required:
+      - "promote"

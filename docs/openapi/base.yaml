@@ -1,0 +1,43 @@
+# The parts of docs/openapi.yaml that belong to no single service. Swagger UI shows the tags in this sequence.
+openapi: 3.1.0
+info:
+  title: Holdfast
+  version: v1
+  description: |
+    Control API for highly available HTTP services and PostgreSQL clusters.
+
+    Select **Authorize** and enter a token. The examples use the resources of `./quickstart`, which prints one.
+
+    - Set `dryRun=true` to preview a change.
+    - Durations are strings with a unit, such as `500ms`, `30s` or `5m`. Timestamps follow RFC 3339.
+    - Errors are RFC 9457 problem details with a stable `code`.
+servers:
+  - url: /
+security:
+  - bearer: []
+tags:
+  - {name: Status, description: See the whole system at a glance.}
+  - {name: Regions, description: Declare the regions and zones in which nodes run.}
+  - {name: Clusters, description: Declare HTTP and PostgreSQL clusters with their routes and health checks.}
+  - {name: Nodes, description: "Add, change and remove individual nodes."}
+  - {name: Health, description: Find out why a node is healthy or unhealthy.}
+  - {name: Operations, description: "Drain, enable and restart nodes, and track progress."}
+  - {name: Failover, description: "Inspect or replace a primary, and read failover reports."}
+  - {name: PostgreSQL, description: Manage server configuration and reinitialize standbys.}
+  - {name: Spares, description: Manage the spare nodes of N+1 clusters.}
+  - {name: Traffic, description: Inject faults and purge response caches.}
+  - {name: Routing controls, description: Turn traffic to a region on or off.}
+  - {name: Safety rules, description: Restrict changes to routing controls.}
+  - {name: Evacuations, description: "Move traffic and primaries out of a region, and fail back."}
+  - {name: Hosts, description: Register the machines that run application instances.}
+  - {name: Applications, description: Declare where an application runs and how it scales.}
+  - {name: Deployments, description: Roll releases out and back.}
+  - {name: Journal, description: Audit and follow state changes.}
+  - {name: Gateway, description: Inspect the routing state and counters of one gateway.}
+paths: {}
+components:
+  securitySchemes:
+    bearer:
+      type: http
+      scheme: bearer
+      description: A token with the `read`, `operate` or `admin` scope.

@@ -1,0 +1,1294 @@
+# Description of every property, by schema. A nested record is named after its outer type followed by its own name.
+# State the unit and, for request fields, the default. See docs/api.md.
+
+AdminStateRequest:
+  adminState: >-
+    Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE`
+    is out of service.
+  reason: Reason, recorded in the journal.
+
+AgentReport:
+  instance: ID of the agent process, which changes on each start.
+  sequence: Sequence number of the report within this process.
+  uptime: Agent uptime, including time spent suspended.
+  cluster: Cluster ID.
+  node: Node ID.
+  accepted: Highest fencing token persisted. Commands with lower tokens are rejected.
+  lastOrder: Result of the last command, if any.
+  state: >-
+    PostgreSQL state. `ABSENT` has no data directory, `CLOSED` runs but rejects clients, and `FENCED` stays stopped
+    until a command starts it.
+  stateDetail: Human-readable explanation of the state.
+  role: Replication role, if known.
+  promotable: Readiness for promotion. `PREPARED` still streams WAL; `DETACHED` has durably stopped streaming.
+  stoppedCleanly: Whether PostgreSQL is stopped and wrote a shutdown checkpoint.
+  position: Timeline and flush LSN, if known.
+  forkedAt: LSN at which the current timeline began.
+  upstream: Node from which this standby streams, if any.
+  sender: Synchronous replication state. Primary only.
+  clonedBy: Token of the command that cloned the data directory. Absent if it is not a clone.
+  replayed: Replay LSN of a standby.
+  standbys: Standbys that stream from this server.
+  systemIdentifier: PostgreSQL system identifier, equal on all nodes of a cluster.
+  serverVersion: PostgreSQL version number, such as 180001.
+  lastFreeze: Last process pause or clock jump detected.
+  keptDirectories: Replaced data directories that are still retained.
+  restartedFor: ID of the last completed restart command.
+  parameters: State of the declared PostgreSQL parameters.
+  slots: Replication slots that Holdfast created on this server.
+  exposure: Remaining lease and WAL that other nodes may lack.
+
+AgentReportFreeze:
+  at: Detection time.
+  lasted: Duration of the pause.
+  clockMovedBy: Additional change of the wall clock. Negative if it was set back.
+
+AgentReportSender:
+  inForce: Synchronous quorum applied by every WAL sender.
+  since: LSN at which that quorum took effect.
+  flushed: Flush LSN of each connected standby, by node ID.
+
+ApplicationSettings:
+  regions: Settings for each region in which the application runs, by region ID.
+  rollout: Default rollout plan for deployments.
+  stopTimeout: Time allowed for an instance to shut down before it is killed. Defaults to `30s`.
+
+ApplicationSettingsInRegion:
+  nodes: Number of instances, or the initial number with `scaling`.
+  environment: Environment variables, which override those of the release. Defaults to none.
+  scaling: Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default.
+  resources: Resources per instance, which override those of the release.
+
+ApplicationView:
+  id: Application ID, which is also the ID of its cluster.
+  declaration: Declared settings.
+  deployment: ID of the latest deployment. Absent before the first.
+  instances: Running and pending instances on hosts.
+  pods: Running and pending pod sets in Kubernetes.
+  version: Revision of the last change to this resource.
+
+Artifact:
+  url: HTTP or HTTPS download URL.
+  sha256: SHA-256 digest in lowercase hexadecimal. A file that does not match is never run.
+
+Balancing:
+  policy: Load balancing algorithm. Defaults to `WEIGHTED_ROUND_ROBIN`.
+  hashKey: Request attribute hashed by `CONSISTENT_HASH`. Defaults to the client address.
+  panicThreshold: >-
+    Percentage of available nodes below which traffic goes to all serving nodes, regardless of health. 0 disables it.
+    Defaults to `50`.
+  preferZone: Whether gateways prefer nodes in their own zone, as capacity allows. Defaults to `false`.
+  slowStart: Time over which a new node ramps from a tenth to its full traffic share. Defaults to `0s`.
+  stickyCookie: Cookie-based session affinity. Disabled by default.
+  regions: Preference among regions. Defaults to none.
+
+CacheSettings:
+  staleIfError: >-
+    Time after expiry for which a cached response may be served when the nodes fail. `0s` disables it. Defaults to `1h`.
+
+CertificateCheck:
+  degradedBefore: Remaining certificate lifetime below which the check is degraded. Disabled by default.
+  failedBefore: Remaining certificate lifetime below which the check fails. Disabled by default.
+
+Chart:
+  archive: Packaged chart (`.tgz`).
+  values: Overrides of the chart's values. Defaults to none.
+
+CheckResult:
+  name: Name of the consistency check.
+  outcome: Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming.
+  standby: Standby compared with the primary.
+  onPrimary: Last query result on the primary.
+  onStandby: Last query result on the standby.
+  detail: Reason that the check failed or was undecided.
+
+ClusterDeclaration:
+  id: Cluster ID. Optional; must match the path.
+  redundancy: >-
+    Redundancy model. Defaults to `N_PLUS_ONE` with `spares`, `ACTIVE_PASSIVE` with `postgresql` or `webhook`, otherwise
+    `ACTIVE_ACTIVE`.
+  routes: HTTP routes to this cluster. Defaults to none, so gateways send it no HTTP requests.
+  protocol: Protocol from the gateways to the nodes. gRPC requires `H2C`. Defaults to `HTTP1`.
+  check: Health check. Defaults to a `POSTGRESQL` check for PostgreSQL clusters, otherwise an `HTTP` check.
+  balancing: Load balancing settings.
+  retries: Retry, hedging and timeout settings.
+  ejection: Outlier detection settings.
+  limits: Concurrency and size limits, applied by each gateway separately.
+  drainTimeout: Time that a drain waits for in-flight requests. Defaults to `30s`.
+  synchronisation: Endpoint that must return 200 before a joining node receives traffic. Defaults to none.
+  restart: >-
+    Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node.
+  postgresql: Makes this a managed PostgreSQL cluster.
+  publish: Publishes the cluster's endpoints to DNS or Kubernetes. Disabled by default.
+  webhook: Webhooks that fence and promote the nodes of a service other than PostgreSQL.
+  spares: Makes this an N+1 cluster with spare nodes.
+  cache: Enables response caching in the gateways. Disabled by default.
+  mirror: Mirrors requests to another cluster. Disabled by default.
+  tls: Verification of node certificates when `protocol` is `HTTPS`.
+  nodes: All declared nodes. Declared nodes that are omitted are removed. Defaults to none.
+
+ClusterPrimaryPause:
+  by: User who paused failover.
+  reason: Reason given for the pause.
+  since: Start time of the pause.
+
+ClusterSparesActivation:
+  spare: Node ID of the spare.
+  since: Activation time.
+  lost: Node that the spare replaces, if any.
+
+ClusterView:
+  id: Cluster ID.
+  declaration: Declaration, in the form that PUT accepts.
+  nodes: Current state of each node.
+  primary: Primary state. Absent unless the cluster has a primary.
+  version: Revision of the last change to this resource.
+
+ConfirmRequest:
+  node: >-
+    Node that was restarted. Required if several are waiting; recommended so that a retry cannot confirm the next node.
+
+ConsistencyCheck:
+  name: Name, unique within the cluster.
+  database: Database in which the query runs.
+  sql: >-
+    One SELECT, without a semicolon, that returns one row. Runs read-only with the privileges of `pg_read_all_data`.
+
+Container:
+  image: Image reference with a tag or digest.
+  port: Port on which the container listens.
+  cpu: CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none.
+  memory: Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit.
+
+DeploymentActionRequest:
+  reason: Reason, recorded in the journal.
+
+DeploymentRequest:
+  application: Application ID.
+  release: Release to deploy. Set either this or `again`.
+  again: ID of an earlier deployment whose release is deployed again.
+  rollout: Rollout plan for this deployment only. Defaults to the application's plan.
+
+DeploymentView:
+  id: Deployment ID.
+  application: Application ID.
+  release: Release being deployed.
+  rollout: Rollout plan in effect.
+  state: Overall state. `HALTED` waits for an operator after a region failed; `RETURNING` is a rollback in progress.
+  regions: Progress by region ID.
+  startedBy: User or service that started it.
+  startedAt: Start time.
+  endedAt: End time. Absent until it has ended.
+  outcome: Explanation of the state. Absent while the deployment runs normally.
+  version: Revision of the last change to this resource.
+
+DivergedTail:
+  epoch: Epoch in which the diverged WAL was replaced.
+  extent: Range of the diverged WAL, if known.
+  kept: Directory on the node that holds the old data while the agent retains it.
+  how: Whether the node was rewound or cloned, and why.
+
+DivergedTailExtent:
+  from: LSN at which the histories diverged.
+  end: End LSN of the last complete record.
+  transactions: Number of commits in the range, acknowledged or not.
+
+DnsCheck:
+  name: Fully qualified name to query.
+  recordType: Record type that the response must contain. Defaults to `A`.
+
+Ejection:
+  consecutiveFailures: >-
+    Consecutive connection failures, timeouts or 502, 503 and 504 responses that eject a node. 0 disables ejection.
+    Defaults to `5`.
+  failurePercent: >-
+    Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than
+    half that rate. 0 disables it. Defaults to `50`.
+  slowAfter: Time to response headers above which a request counts toward `failurePercent`. Disabled by default.
+  baseEjectionTime: Duration of the first ejection, added again for each consecutive one. Defaults to `10s`.
+  maxEjectionTime: Maximum duration of an ejection. Defaults to `5m`.
+  maxEjectionPercent: Maximum percentage of serving nodes ejected at once. Defaults to `50`.
+
+EvacuationPlan:
+  stages: Cumulative percentage of traffic moved at each stage, increasing to 100. Defaults to `[10, 25, 50, 100]`.
+  hold: Time that each stage must stay healthy. Defaults to `1m`.
+  maxUtilisation: >-
+    Maximum utilization of the other regions, in percent. A stage that would exceed it waits. Defaults to `85`.
+  movePrimaries: Whether database primaries switch over to other regions. Defaults to `true`.
+  primaries: Clusters whose primaries move first, in sequence. Defaults to all, sorted by ID.
+  stabilizationWindow: Time that a failed region must stay healthy before automatic failback. Defaults to `10m`.
+
+EvacuationRequest:
+  plan: Evacuation plan. Omitted fields take their defaults.
+  reason: Reason, recorded in the journal.
+
+EvacuationView:
+  id: Evacuation ID.
+  region: Region ID.
+  cause: "`ORDERED` by an operator, or started by a region `FAILURE`. Only the latter fails back automatically."
+  phase: Current phase. `LEAVING` drains traffic, `AWAY` is fully evacuated, and `RETURNING` fails back.
+  moved: Percentage of the region's traffic that is routed elsewhere.
+  paused: Whether an operator has paused the evacuation.
+  status: Human-readable progress or result.
+  since: Start time of the current phase or stage.
+  fitSince: Time since which the evacuated region, or the current stage, has been healthy.
+  impact: Impact estimated at the start.
+  plan: Plan in effect.
+  startedBy: User or service that started it.
+  reason: Reason, recorded in the journal.
+  startedAt: Start time.
+  endedAt: End time. Absent until it has ended.
+  version: Revision of the last change to this resource.
+
+ExplanationView:
+  primary: Stored primary state. Absent before bootstrap.
+  promise: Guarantee that holds in the current phase.
+  verdict: Observers' verdict on the primary.
+  next: Transitions that would happen now, with reasons.
+  orders: Commands that would be sent now.
+  inaction: Reason that the primary is not being replaced despite a fault.
+  automaticFailover: Reason that automatic failover would not start if the primary failed now. Absent if it would.
+  silent: Error for each unreachable agent, by node ID.
+  nodes: Report of each agent, by node ID.
+
+Exposure:
+  lease: Remaining lease time. Absent if the node needs no lease.
+  knownEnd: Last end of the cluster's WAL known to this node.
+  diverged: Recent ranges of diverged WAL, oldest first.
+
+FailoverHook:
+  name: Name, unique within the cluster.
+  url: HTTP or HTTPS URL that receives a POST. Must not contain credentials or a query.
+  when: When the hook is called. A switchover waits for `BEFORE` hooks; a failover does not.
+  timeout: Total time allowed, including retries. Defaults to `2s` for `BEFORE`, `10s` for `AFTER`.
+  onFailure: >-
+    `CONTINUE` records the failure. `REFUSE` aborts a switchover, but never a failover. Defaults to `CONTINUE`.
+  authorization: >-
+    Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to
+    none.
+
+FailoverPolicy:
+  durability: >-
+    `QUORUM` uses synchronous replication. `ASYNC` can lose acknowledged writes. `FENCE` is for webhook clusters only.
+    Defaults to `QUORUM`.
+  synchronousStandbys: Number of standbys that must flush each commit in `QUORUM` durability. Defaults to `1`.
+  onCrash: >-
+    Action when the primary's server exits. `FAIL_OVER` falls back to a restart if too few standbys are ready. Defaults
+    to `FAIL_OVER`.
+  maximumLagOnFailover: >-
+    Maximum WAL lag for an automatic failover in `ASYNC` durability, in bytes. Defaults to `1048576`.
+  timing: Timeouts of the failover phases.
+  flapping: Limit on repeated automatic failovers.
+  hooks: HTTP hooks called before or after a failover or switchover. Defaults to none.
+  verification: Consistency checks run after promotion. Defaults to none.
+
+FailoverPolicyFlapping:
+  limit: Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`.
+  window: Period over which failovers are counted. Defaults to `1h`.
+
+FailoverPolicyTiming:
+  freshness: Maximum age of a usable agent report. Defaults to `1s`.
+  fence: Time allowed to detach the standbys, or to stop the primary in a switchover. Defaults to `10s`.
+  promote: Time allowed for the candidate to accept writes. Defaults to `10s`.
+  verify: Time allowed to write and read back a test row. Defaults to `10s`.
+  recover: Time that the failover waits for the remaining nodes to rejoin. Defaults to `5m`.
+  lease: Time that an `ASYNC` primary may accept writes without contact with a controller. Defaults to `10s`.
+  leaseMargin: Extra wait after the lease expires, to allow for clock drift. Defaults to `1s`.
+  start: Time allowed for a crashed primary to restart before another node is promoted. Defaults to `30s`.
+
+FailoverPolicyVerification:
+  checks: Queries that must return the same result on the new primary and a standby. Defaults to none.
+  timeout: Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`.
+
+FailoverReport:
+  id: Failover ID, formed from the cluster ID and the starting epoch.
+  cluster: Cluster ID.
+  state: Current state. `IN_DOUBT` completed, but a consistency check differed or failed; `GIVEN_UP` was aborted.
+  kind: One of `AUTOMATIC_FAILOVER`, `MANUAL_FAILOVER`, `SWITCHOVER` and `SPARE_ACTIVATION`.
+  operation: Human-readable kind and cause.
+  startedBy: User or service that started it.
+  allowDataLoss: Operator's reason for allowing data loss. Absent unless allowed.
+  former: Previous primary, or the node that a spare replaces.
+  primary: New primary or activated spare, once there is one.
+  attempts: Number of candidate selections. More than 1 if a promotion failed.
+  suspectedAt: Time at which the failure was detected. Absent for manual requests.
+  startedAt: Start time.
+  endedAt: End time. Absent until it has ended.
+  loss: Human-readable data loss, or its upper bound until the former primary rejoins.
+  lost: Measured data loss for each former primary.
+  rejoined: Replaced nodes that have rejoined, oldest first.
+  verification: Results of the checks after promotion.
+  phases: Phases in chronological order.
+  outage: Time from the first sign of failure, or the start, until writes could be acknowledged again.
+  revisions: Revisions of the related journal events.
+
+FailoverReportLost:
+  node: Former primary.
+  bytes: WAL missing from the new primary, in bytes. Absent if unknown.
+  transactions: Number of commits in that WAL, acknowledged or not. Absent if unknown.
+  kept: Directory on the node that holds the old data while the agent retains it.
+  foundAt: Time of the measurement.
+  told: Human-readable summary.
+  revision: Revision of the journal event.
+
+FailoverReportPhase:
+  name: One of `detect`, `fence`, `promote`, `route`, `verify` and `recover`.
+  began: Start time.
+  took: Duration. Absent while the phase is in progress.
+
+FailoverReportRejoined:
+  node: Node ID.
+  how: Whether the node resumed streaming, was rewound or was cloned.
+  bytes: Diverged WAL, in bytes. Absent if unknown.
+  transactions: Number of commits in the diverged WAL. These were not necessarily acknowledged.
+  kept: Directory on the node that holds the old data while the agent retains it.
+  at: Time at which the node rejoined.
+
+FailoverReportVerification:
+  write: Result of the test write through the new primary.
+  checkedAt: Time of the cluster-wide check. Absent until it has run.
+  members: State of each node at that time.
+  checks: Results of the declared consistency checks.
+
+FailoverRequest:
+  target: Node to promote. Defaults to the best standby.
+  allowDataLoss: >-
+    Promotes even if acknowledged writes may be lost. Requires the `admin` scope and a reason. Defaults to `false`.
+  reason: Reason, recorded in the journal.
+  epoch: Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
+
+Fault:
+  delay: Delay added to each affected request.
+  abort: HTTP status returned instead of forwarding the request.
+  percent: Percentage of requests affected.
+  from: Start time.
+  until: Expiry time.
+  by: User who injected the fault.
+
+FaultRequest:
+  delay: Delay added to each affected request, up to `1m`. Set `delay`, `abort` or both.
+  abort: HTTP status from 400 to 599, returned instead of forwarding the request.
+  percent: Percentage of requests affected. Defaults to `100`.
+  for: Duration of the fault, from `1s` to `24h`. Required.
+
+FieldError:
+  field: Field path such as `nodes[2].address`, or the name of a parameter or header.
+  message: Rule that the value violates.
+
+FlapDamping:
+  limit: Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`.
+  window: Period over which transitions are counted. Defaults to `10m`.
+  proof: Time for which a damped node must pass every check. Defaults to `5m`.
+
+GatewayClusterView:
+  cluster: Cluster ID.
+  outstanding: Number of in-flight requests.
+  limit: Current limit on in-flight requests. Absent if unlimited.
+  overloaded: Whether the adaptive concurrency limit is in effect.
+  panic: Whether so few nodes are available that this gateway routes to all of them, regardless of health.
+
+GatewayNodeView:
+  node: Node ID.
+  tableRevision: Revision of this gateway's routing table.
+  inTable: Whether the routing table contains the node.
+  takesTraffic: Whether the routing table allows new requests to the node.
+  outstanding: Number of in-flight requests.
+  connections: Number of open connections through TCP listeners.
+  ejectedUntil: End of the node's ejection by this gateway. Absent unless ejected.
+
+GatewayTrafficView:
+  global: Whether this gateway routes to regional gateways, which count the same requests again.
+  region: Region of this gateway, if configured.
+  led: Request counters by cluster and region since the gateway started.
+  distances: Connection measurements by region.
+
+GatewayTrafficViewDistance:
+  region: Region ID.
+  latency: Time to connect. Absent without a recent connection.
+  lossPercent: Percentage of connection attempts that failed.
+
+GatewayTrafficViewLed:
+  cluster: Cluster ID.
+  region: Destination region.
+  answers: Cumulative number of completed attempts, including those without a response.
+  errors: Cumulative number of attempts with a 5xx status or no response.
+  waited: Cumulative response time of all attempts.
+
+GrpcCheck:
+  service: Service name to check. Defaults to empty, which checks the whole server.
+  tls: Whether to connect with TLS. Defaults to `false`.
+
+Handover:
+  kind: Kind of role change.
+  former: Primary at the start.
+  startedAt: Start time.
+  cause: Human-readable cause.
+  target: Candidate requested by the operator, if any.
+  allowDataLoss: Operator's reason for allowing data loss. Absent unless allowed.
+  lastTried: Last candidate whose promotion timed out.
+  catchingUp: Candidate that is fetching missing WAL before promotion, if any.
+
+HandoverCatchingUp:
+  node: Node ID of the candidate.
+  source: Standby that supplies the WAL. Absent once the candidate must detach.
+  end: LSN that covers every acknowledged write.
+
+HashKey:
+  header: Name of the header to hash. Requests without it use the client address.
+  cookie: Name of the cookie to hash. Requests without it use the client address.
+
+HealthCheck:
+  type: Check protocol. Defaults to `HTTP`.
+  path: Request path of HTTP and HTTPS checks. Defaults to `/`.
+  expectedStatus: Successful status codes and ranges, such as `200,301-302`. Defaults to `200-299`.
+  port: Port to check. Defaults to the node's port.
+  tlsVerify: Whether checks over TLS verify the certificate. Defaults to `true`.
+  interval: Time between checks of a healthy node, at least `50ms`. Defaults to `1s`.
+  fastInterval: >-
+    Time between checks after a failure, at most `interval`. Defaults to `interval`, or `250ms` for `POSTGRESQL` where
+    `interval` and `timeout` allow.
+  timeout: Timeout of one check, at most `fastInterval`. Defaults to `500ms`, or `200ms` for `POSTGRESQL` without SQL.
+  rise: Number of fast intervals in which every check must pass for an opinion to become `UP`. Defaults to `2`.
+  fall: Number of consecutive failures for an opinion to become `DOWN`. Defaults to `3`.
+  jitter: Fraction of the interval by which a check may run early. Defaults to `0.1`.
+  degradedAfter: Response time above which a successful check is degraded. Disabled by default.
+  authorization: >-
+    `Authorization` header of HTTP and HTTPS checks, or the Redis or PostgreSQL password. Responses mask it as `***`.
+    Defaults to none.
+  http: Options for `HTTP` and `HTTPS` checks.
+  tcp: Options for `TCP` and `TLS` checks.
+  certificate: Certificate expiry thresholds for checks over TLS.
+  grpc: Options for `GRPC` checks.
+  redis: Options for `REDIS` checks.
+  dns: Query of `DNS` checks. Required for that type.
+  heartbeat: Options for `HEARTBEAT` checks.
+  flapDamping: Delays the recovery of a node that fails repeatedly. Disabled by default.
+  dependsOn: >-
+    Clusters that the nodes depend on. While one is down, only refused connections count as failed checks. Defaults to
+    none.
+  serverName: >-
+    Name used for SNI, certificate verification and the `Host` header over TLS. Defaults to the node's host, with
+    `tls.serverName` for the handshake if set.
+  postgresql: SQL options for `POSTGRESQL` checks. Defaults to none, which requires no credentials.
+  regions: Overrides by region ID. Defaults to none.
+
+HeartbeatCheck:
+  ttl: Time without a heartbeat after which the check fails. Defaults to `30s`.
+
+HookRun:
+  failover: Failover ID.
+  hook: Hook name.
+  when: Whether the hook runs before or after the failover.
+  outcome: Failover status reported to the hook.
+  kind: Kind of role change.
+  epoch: Epoch in which the hook became due.
+  phase: Failover phase reported to the hook.
+  from: Previous primary, or the node that a spare replaces.
+  to: New primary, requested candidate or activated spare.
+  reason: Cause of the failover.
+  refused: Reason that the hook rejected the switchover, if it did.
+
+HostDeclaration:
+  id: Host ID. Optional; must match the path.
+  region: Region ID.
+  zone: Zone ID within the region.
+  agent: Address of the host's agent, as `host:port`.
+  address: Host name or IP address of the instances. Defaults to the agent's host.
+  firstPort: First of `capacity` consecutive ports assigned to instances. Defaults to `20000`.
+  capacity: Maximum number of instances. 0 prevents new ones. Defaults to `10`.
+
+HostView:
+  id: Host ID.
+  region: Region ID.
+  zone: Zone ID within the region.
+  agent: Address of the host's agent, as `host:port`.
+  address: Host name or IP address of the instances.
+  firstPort: First port assigned to instances.
+  capacity: Maximum number of instances.
+  instances: Number of running and pending instances.
+  version: Revision of the last change to this resource.
+
+HttpCheck:
+  method: Request method. Defaults to `GET`.
+  headers: Request headers, which may include `Host`. Defaults to none.
+  expectedHeaders: Required response headers and their values. Defaults to none.
+  expectedText: Text required in the first 64 KiB of the body. Defaults to none.
+  expectedPattern: RE2 expression that must match in the first 64 KiB of the body. Defaults to none.
+  expectedJson: Required values in the body, by JSONPath. Defaults to none.
+
+Impact:
+  nodes: Number of nodes expected to serve in the region.
+  requestsPerSecond: Requests per second that would move to other regions.
+  share: The region's percentage of total traffic, if known.
+  utilisation: Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`.
+  overloaded: Clusters that would exceed their capacity.
+  withoutRedundancy: Clusters that would have at most one serving node.
+  primaries: Clusters whose primary is in the region.
+
+Instance:
+  node: Node ID of the instance.
+  application: Application ID.
+  release: Number of the deployment that created it.
+  region: Region ID.
+  host: Host ID.
+  port: Port on the host.
+  state: Desired state.
+  since: Time of the last state change.
+  version: Revision of the last change to this resource.
+
+JournalEventView:
+  revision: Position in the journal. Revisions are consecutive and in commit order.
+  at: Time of the event.
+  type: Event type.
+  actor: User or service that caused the event.
+  region: Affected region, if any.
+  cluster: Affected cluster, if any.
+  node: Affected node, if any.
+  message: Human-readable summary.
+  evidence: Supporting data. The keys depend on the event type.
+  traceId: Trace ID of the request that caused the event.
+
+Limits:
+  nodeRequests: Maximum in-flight requests per node. Unlimited by default.
+  clusterRequests: Maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default.
+  adaptive: Whether to limit concurrency automatically when requests queue up. Defaults to `false`.
+  bodySize: Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting.
+  nodeSilence: Idle timeout while reading a response body. Defaults to no cluster-specific limit.
+  nodeRate: >-
+    Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default.
+
+MasterSwitchRequest:
+  state: New state. The rule's routing controls can change only while it is `ON`.
+  reason: Reason, recorded in the journal.
+
+MemberState:
+  node: Node ID.
+  health: Verdict of the observer quorum.
+  postgres: PostgreSQL state. Absent if the agent was unreachable.
+  role: Replication role. Absent if the agent was unreachable.
+  position: Timeline and flush LSN, if known.
+  follows: Whether the node streams from the new primary.
+
+MirrorSettings:
+  cluster: Cluster that receives the mirrored requests. Its responses are discarded.
+  percent: Percentage of requests mirrored. Defaults to `100`.
+
+NodeDeclaration:
+  id: Node ID. Required inside a cluster declaration; otherwise optional and must match the path.
+  cluster: Cluster ID. Required when the node is declared on its own.
+  region: Region ID.
+  zone: Zone ID within the region.
+  address: Address of the node, as `host:port`.
+  weight: Traffic share relative to the other nodes. 0 receives no traffic. Defaults to `1`.
+  labels: Key-value labels that routes can select. Defaults to none.
+  adminState: Administrative state. Defaults to the current state, or `ENABLED` for a new node.
+  agent: Address of the node's agent, as `host:port`. Required for PostgreSQL nodes only.
+  priority: Promotion priority. Higher values are preferred. Defaults to `100`.
+  nofailover: Excludes the node from promotion. Defaults to `false`.
+  spare: Makes the node a spare of an N+1 cluster. Defaults to `false`.
+  tier: >-
+    Traffic tier. A higher tier receives traffic only when lower tiers have too few available nodes. Defaults to `0`.
+
+NodeHealthView:
+  node: Node ID.
+  cluster: Cluster ID.
+  status: Current verdict. `UNKNOWN` without a quorum.
+  decided: Last verdict of a quorum, which routing uses while `status` is `UNKNOWN`.
+  degraded: Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share.
+  incarnation: Incarnation number. The node must synchronize in its current incarnation before it receives traffic.
+  since: Time of the last verdict change.
+  rule: Human-readable decision rule.
+  reason: Human-readable result of applying the rule.
+  quorum: Number of observers that must agree.
+  nextDeadline: Latest time at which the verdict changes if every further check contradicts it.
+  dampedUntil: Time until which a flapping node must pass every check.
+  lostDependency: >-
+    Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks.
+  observers: Opinion and evidence of each observer.
+
+NodeHealthViewObserverEvidence:
+  observer: Observer ID.
+  location: Location from which the observer runs its checks.
+  live: Whether the observer has sent a recent heartbeat.
+  isolated: Whether the observer considers itself cut off from the network.
+  votes: Whether the observer's opinions count, which requires that it is live and not isolated.
+  opinion: This observer's opinion of the node, if it has one.
+  since: Time of the last opinion change.
+  evidence: Check that changed the opinion.
+  lastProbe: Latest check. Present only for the observer that served this request.
+
+NodeOperationRequest:
+  reason: Reason, recorded in the journal. Required with `force`.
+  timeout: >-
+    Time to wait for in-flight requests or, when enabling, for the node to receive traffic. Defaults to the cluster's
+    `drainTimeout`, or `holdfast.operations.healthy-timeout` (`2m`) when enabling.
+
+NodeParameters:
+  digest: Digest of the configured parameters. Empty during a change.
+  refused: Latest rejected parameter set, if any.
+  pendingRestart: Parameters that take effect only after a restart.
+  ceilings: >-
+    Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`.
+
+NodeParametersRefused:
+  digest: Digest of the rejected parameter set.
+  reason: Error reported by PostgreSQL.
+
+NodeTls:
+  serverName: Name used for SNI and certificate verification. Defaults to the node's host.
+  verify: Whether to verify the certificate chain and name. Defaults to `true`.
+  ca: Trusted CA certificates in PEM format. Defaults to the gateway's JVM trust store.
+
+NodeTrafficView:
+  node: Node ID.
+  takesTraffic: Whether the routing table allows new requests to the node.
+  left: Number of in-flight requests and open connections.
+  answers: Cumulative number of completed attempts, including those without a response.
+  errors: Cumulative number of attempts with a 5xx status or no response.
+  waited: Cumulative response time of all attempts.
+
+NodeView:
+  id: Node ID.
+  cluster: Cluster ID.
+  region: Region ID.
+  zone: Zone ID within the region.
+  address: Address of the node, as `host:port`.
+  weight: Traffic share relative to the other nodes. 0 receives no traffic.
+  tier: Traffic tier. Tier 0 is used first.
+  role: Current role in the cluster.
+  labels: Free-form key-value labels.
+  adminState: >-
+    Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE`
+    is out of service.
+  phase: "`SYNCHRONISING` while the node joins, then `SERVING`."
+  health: Verdict of the observer quorum.
+  degraded: Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share.
+  takesTraffic: Whether the node is eligible for traffic. A gateway may still have ejected it.
+  healthSince: Time of the last verdict change.
+  agent: Address of the agent, as `host:port`. PostgreSQL nodes only.
+  priority: Promotion priority. Active-passive clusters only.
+  nofailover: Whether the node is excluded from promotion. Active-passive clusters only.
+  version: Revision of the last change to this resource.
+
+ObserverView:
+  id: Observer ID.
+  location: Location from which the observer runs its checks.
+  live: Whether the observer has sent a recent heartbeat.
+  isolated: Whether the observer considers itself cut off from the network.
+  votes: Whether the observer's opinions count, which requires that it is live and not isolated.
+  declaredObservers: Total number of observers in this observer's configuration.
+  heartbeatAt: Time of the last heartbeat.
+
+OpenLoss:
+  former: Former primary.
+  epoch: Epoch in which the new primary was designated.
+  proven: Whether the new primary is proven to hold every acknowledged write.
+
+OperationPlanView:
+  type: Operation type.
+  cluster: Cluster ID.
+  node: Target node. Absent for an operation on a cluster.
+  parameters: Options that the operation would use.
+  steps: Planned steps in execution order.
+
+OperationPlanViewPlannedStep:
+  kind: Action, such as `drain`.
+  node: Target node, if any.
+
+OperationStep:
+  kind: Action, such as `drain`.
+  node: Target node, if any.
+  state: Current state of the step.
+  startedAt: Start time. Absent until the step starts.
+  endedAt: End time. Absent until it has ended.
+  detail: Human-readable progress.
+
+OperationView:
+  id: Operation ID.
+  type: Operation type.
+  cluster: Cluster ID.
+  node: Target node. Absent for an operation on a cluster.
+  state: Current state. `WAITING_FOR_OPERATOR` requires a confirmation.
+  progressPercent: Percentage of steps completed.
+  cancellable: Whether the operation can be canceled now.
+  parameters: Options with which the operation was started.
+  steps: Steps in execution order.
+  startedBy: User or service that started it.
+  startedAt: Start time.
+  endedAt: End time. Absent until it has ended.
+  outcome: Human-readable result.
+  version: Revision of the last change to this resource.
+
+OrderAnswer:
+  number: Fencing token of the command.
+  outcome: Command status.
+  detail: Human-readable result or error.
+  keptDirectory: Location of the data directory that a rewind or clone replaced.
+  report: Node state after the command. Absent when nested in a report.
+
+OrderNumber:
+  epoch: Fencing epoch.
+  step: Counter that increases with each change of the primary state, across epochs.
+
+Page:
+  items: Items on this page.
+  next: Cursor to send as `after` for the next page. Absent on the last page.
+
+ParametersView:
+  cluster: Cluster ID.
+  declared: Declared PostgreSQL parameters, by name.
+  rollout: Progress of applying the parameters, if any were declared.
+  nodes: Parameter state of each node.
+
+ParametersViewOfNode:
+  node: Node ID.
+  current: Whether exactly the declared parameters are configured and in effect.
+  parameters: State reported by the agent. Absent if it is unreachable.
+  silent: Error from contacting the node's agent. Absent if it responded.
+
+PauseRequest:
+  reason: Reason for the pause, shown to other operators.
+
+PauseView:
+  paused: Global pause, if any. Clusters can also be paused individually.
+
+PodSet:
+  application: Application ID.
+  region: Region ID.
+  release: Number of the deployment that created it.
+  replicas: Desired number of pods.
+  leaving: Draining nodes, which are removed first.
+  version: Revision of the last change to this resource.
+
+Position:
+  timeline: PostgreSQL timeline ID.
+  flushed: Last LSN flushed to disk.
+
+PostgresCheck:
+  user: Login role. Its password is `check.authorization`.
+  database: Database to connect to. Defaults to `postgres`.
+  tls: Whether TLS is required. Defaults to `false`.
+  role: Required replication role. Defaults to `ANY`.
+  maximumLag: Maximum WAL lag of a standby, in bytes. Requires `pg_monitor`. Unlimited by default.
+  query: One SELECT that must succeed. Defaults to none.
+  expected: Required first value of the result, as text. Defaults to any.
+
+PostgresSettings:
+  failover: Failover policy.
+  listeners: TCP ports that the gateways open for this cluster. Defaults to none.
+  parameters: PostgreSQL parameters for all servers, by name. Defaults to none.
+
+PostgresSettingsListeners:
+  readWrite: Port that routes to the primary. Defaults to none.
+  readOnly: Port that routes to healthy standbys within `maximumLag`. Defaults to none.
+  holdTimeout: Time that a new connection waits for a primary. Defaults to `30s`.
+  connectTimeout: Timeout of one connection attempt to a node. Defaults to `1s`.
+  idleTimeout: Time after which an idle connection is closed. `0s` disables it. Defaults to `0s`.
+  maxConnections: Maximum connections per gateway, including waiting ones. Defaults to `1000`.
+  maximumLag: Maximum WAL lag of a standby for read-only connections, in bytes. Defaults to `16777216`.
+  proxyProtocol: PROXY protocol version sent to the nodes. Disabled by default.
+
+PrimaryStatus:
+  phase: Failover phase. `STEADY` is normal operation.
+  since: Start time of the phase.
+  promise: Guarantee that holds in the current phase.
+  epoch: Fencing epoch.
+  primary: Node ID of the primary.
+  claimed: Synchronous quorum guaranteed to hold every acknowledged write. Absent for webhook clusters.
+  blocked: Reason that failover is blocked, if it is.
+  paused: Pause of automatic failover for this cluster. Absent unless paused.
+  scheduled: Scheduled switchover, if any.
+  openLosses: Former primaries that must rejoin before data loss can be measured.
+
+PrimaryStatusBlocked:
+  code: Machine-readable reason.
+  reason: Human-readable reason.
+  remedy: Suggested operator action.
+
+PrimaryView:
+  cluster: Cluster ID.
+  epoch: Fencing epoch, which increases whenever the primary may change.
+  phase: Failover phase. `STEADY` is normal operation.
+  since: Start time of the phase.
+  primary: The only node allowed to be primary in this epoch.
+  confirmed: Whether the node has been observed as primary since its designation.
+  claimed: Synchronous quorum guaranteed to hold every acknowledged write.
+  wanted: Synchronous quorum that PostgreSQL is configured to wait for.
+  durability: Durability currently in effect.
+  lease: Time that the primary may run without contact with a controller. Absent if it needs no lease.
+  openLosses: Former primaries that must rejoin before data loss can be measured.
+  handover: Failover or switchover in progress, if any.
+  blocked: Reason that failover is blocked, if it is.
+  doubtful: Nodes that must be reinitialized before they count as standbys.
+  servicing: Clones, restarts and parameter changes.
+  paused: Pause of automatic failover for this cluster. Absent unless paused.
+  pausedEverywhere: Pause of automatic failover for all clusters. Absent unless paused.
+  scheduled: Scheduled switchover, if any.
+  hooks: Pending hook calls, and hooks that rejected the switchover.
+  version: Revision of the last change to this resource.
+
+ProbeResult:
+  outcome: Check result. `REFUSED` is a refused connection; `OVERDUE` is a missed heartbeat.
+  at: Completion time, by the observer's clock.
+  latency: Duration of the check, rounded up to milliseconds.
+  detail: Human-readable observation, up to 300 characters.
+
+Problem:
+  type: Problem type URI, which is `urn:holdfast:problem:` followed by the code.
+  title: Summary of the problem type.
+  status: HTTP status code.
+  detail: Human-readable cause and remedy.
+  code: Stable, machine-readable error code.
+  errors: Invalid fields. Empty if the error concerns no particular field.
+  refusal: Rejection code. Present when `code` is `failover-refused`.
+  traceId: Trace ID that identifies the request in logs.
+
+Publication:
+  dns: Publishes A and AAAA records by dynamic DNS update. Disabled by default.
+  kubernetes: Publishes Kubernetes Services without selectors. Disabled by default.
+
+PublicationDns:
+  zone: DNS zone to update.
+  primary: Name that resolves to the primary.
+  standbys: Name that resolves to the serving standbys.
+  nodes: Name that resolves to all serving nodes of a cluster without a primary.
+  ttl: TTL of the records, a duration in whole seconds. Defaults to `5s`.
+
+PublicationKubernetes:
+  namespace: Namespace of the Services.
+  primary: Name of the Service for the primary.
+  standbys: Name of the Service for the serving standbys.
+  port: Port of the Services. Defaults to `5432`.
+
+PublicationView:
+  epoch: Current epoch. Absent while the primary is uncertain.
+  primary: Address to publish for the primary.
+  standbys: Addresses to publish for read-only clients.
+  places: State of each DNS or Kubernetes target.
+
+PublicationViewPlace:
+  name: Name of the target.
+  state: >-
+    `IN_FORCE` is up to date, `BEHIND` awaits an update, and `KEPT` is left unchanged while the primary is uncertain.
+  epoch: Published epoch. Absent if nothing is published.
+  published: Published addresses, by name.
+  wanted: Desired addresses, by name. Absent while the primary is uncertain.
+  trouble: Error from contacting the target.
+
+RateLimit:
+  requests: Requests allowed per client and gateway in each period. Excess requests receive 429.
+  per: Length of the period. Defaults to `1s`.
+  burst: Requests allowed at once after an idle period. Defaults to the value of `requests`.
+  client: How clients are identified. Defaults to the client address.
+
+RateLimitClient:
+  header: Trusted header that identifies the client. Requests without it use the client address.
+
+RedisCheck:
+  role: Required replication role. Defaults to any.
+
+Refusal:
+  code: Machine-readable reason.
+  reason: Human-readable reason.
+
+RegionDeclaration:
+  id: Region ID. Optional; must match the path.
+  displayName: Human-readable name. Defaults to the ID.
+  zones: Failure domains within the region.
+  labels: Free-form key-value labels. Defaults to none.
+
+RegionHealthView:
+  region: Region ID.
+  state: State of the region's routing control.
+  share: Percentage of its normal traffic that the region receives while it is on.
+  nodes: Number of nodes expected to serve.
+  down: Number of those nodes that observers report down.
+  failure: Reason that the region is considered failed. Absent while healthy.
+  impact: Estimated impact of losing the region now.
+  evacuation: ID of the evacuation in progress, if any.
+
+RegionMatrixView:
+  links: Connectivity between regions, measured by regional gateways.
+  sights: Reachability of each region from each observer.
+  replication: Replication state of databases that span regions.
+
+RegionMatrixViewLink:
+  from: Source region.
+  to: Destination region.
+  latency: Lowest time to connect among the source region's gateways. Absent if none can connect.
+  lossPercent: Highest percentage of failed connection attempts among those gateways.
+
+RegionMatrixViewSight:
+  observer: Observer ID.
+  location: Location from which the observer runs its checks.
+  votes: Whether the observer's opinions count, which requires that it is live and not isolated.
+  region: Observed region.
+  nodes: Number of nodes in the region that the observer may check.
+  down: Number of those nodes that it considers down.
+
+RegionPreference:
+  policy: >-
+    Selects the preferred region by node weights (`WEIGHTED`), declared sequence (`PRIORITY`), connect time (`LATENCY`),
+    client subnet (`GEOGRAPHIC`) or gateway location (`OWN`). Defaults to `WEIGHTED`.
+  order: Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `OWN`. Unlisted regions come last.
+  clients: Preferred region by client CIDR for `GEOGRAPHIC`. The longest prefix wins.
+
+RegionView:
+  id: Region ID.
+  displayName: Human-readable name.
+  zones: Failure domains within the region.
+  labels: Free-form key-value labels.
+  nodes: Number of nodes.
+  version: Revision of the last change to this resource.
+
+RegionalCheck:
+  port: Overrides `check.port` in this region.
+  interval: Overrides `check.interval` in this region.
+  fastInterval: Overrides `check.fastInterval` in this region.
+  timeout: Overrides `check.timeout` in this region.
+  rise: Overrides `check.rise` in this region.
+  fall: Overrides `check.fall` in this region.
+  degradedAfter: Overrides `check.degradedAfter` in this region.
+
+ReinitialiseRequest:
+  reason: Reason, recorded in the journal.
+  epoch: Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
+
+Release:
+  version: Free-form version label.
+  artifact: File to run on hosts.
+  command: >-
+    Program and arguments. On hosts, `{artifact}`, `{port}`, `{node}` and `{region}` are substituted. Optional for
+    containers.
+  environment: Environment variables. `PORT` is set automatically. Defaults to none.
+  container: Container to run in Kubernetes.
+  chart: Helm chart with one Deployment to run in Kubernetes.
+
+ReloadAnswer:
+  pendingRestart: Parameters that take effect only after a restart.
+  errors: Rejected settings, each with file, line, name and reason. The previous values stay in effect.
+  failure: Reason that the files were not reloaded. Absent on success.
+
+ReloadView:
+  cluster: Cluster ID.
+  nodes: Result for each node.
+
+ReloadViewOfNode:
+  node: Node ID.
+  result: Reload result. Absent in a dry run or if the agent is unreachable.
+  silent: Error from contacting the node's agent. Absent if it responded.
+
+ReplicationView:
+  cluster: Cluster ID.
+  primary: Node ID of the primary.
+  region: Region of the primary.
+  standbys: Replication state of each standby.
+
+ReplicationViewStandby:
+  node: Node ID.
+  region: Region ID.
+  lagBytes: WAL not yet flushed by the standby, in bytes. Absent if unknown.
+  receives: Whether the standby is streaming WAL.
+
+Resources:
+  cpu: CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none.
+  memory: Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit.
+
+RestartHook:
+  url: >-
+    URL that receives a POST, with `{node}` substituted. 200 or 204 means that the old process has exited; after 202 the
+    call is repeated.
+  timeout: Timeout of one call. Defaults to `60s`.
+  authorization: >-
+    Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to
+    none.
+
+Retries:
+  maxAttempts: Maximum attempts, each on a different node. 1 disables retries. Defaults to `3`.
+  perTryTimeout: >-
+    Time that an idempotent request waits for response headers before another node is attempted. Defaults to `1s`.
+  hedge: Whether safe requests to an unresponsive node are hedged on another node. Defaults to `true`.
+  requestTimeout: >-
+    Time allowed until response headers over all attempts, after which the client receives 504. Defaults to `30s`.
+  budgetPercent: Retry budget, as a percentage of the requests in the last 10 seconds. Defaults to `20`.
+  budgetMinimumPerSecond: Retries per second allowed regardless of traffic. Defaults to `3`.
+
+RollingRestartRequest:
+  maxUnavailable: Maximum number of nodes out of service at once. Defaults to `1`.
+  reason: Reason, recorded in the journal. Required with `force`.
+  nodes: Nodes to restart, in any administrative state. Defaults to all enabled nodes.
+  restartTimeout: >-
+    Time allowed for each node to restart, and again to pass its checks. Defaults to
+    `holdfast.operations.restart-timeout` (`5m`).
+  healthyTimeout: >-
+    Time then allowed for each node to receive traffic or replicate. Defaults to `holdfast.operations.healthy-timeout`
+    (`2m`).
+  primary: Whether a PostgreSQL primary switches over first or restarts in place. Defaults to `SWITCHOVER`.
+
+Rollout:
+  phase: >-
+    Phase in this region. `KEEPING` retains the old instances for a fast rollback; `RETURNING` and `RETURNED` are a
+    rollback in progress and completed.
+  before: Number of the region's previous deployment, if any.
+  step: Current strategy step, starting at 0.
+  share: Percentage of the region's traffic routed to the new release.
+  since: Start time of the phase or step.
+  holding: Time since which the step's instances have been ready.
+  ready: Highest number of instances of the target release that were ready at once.
+  progressedAt: Time of the last progress.
+  promoted: Whether an operator has ended the current hold.
+  failure: Failure that caused the rollback, if any.
+
+RolloutPlan:
+  strategy: Strategy within each region.
+  waves: Groups of regions, deployed in sequence. Unlisted regions go last. Defaults to all regions at once.
+  bakeTime: Time that a wave must stay healthy before the next starts. Defaults to `1m`.
+  progressDeadline: Time without progress after which a region fails. Defaults to `10m`.
+  onFailure: Action in the other regions when one fails. The failed region always rolls back. Defaults to `HALT`.
+
+Route:
+  host: Host name, `*.domain`, or `*` for any host. The most specific match wins. Defaults to `*`.
+  pathPrefix: Prefix of whole path segments. The longest match wins. Defaults to `/`.
+  nodes: Labels that a node must have to receive these requests. Defaults to none.
+  priority: Load shedding priority. `LOW` is rejected first. Defaults to `NORMAL`.
+  rateLimit: Rate limit per client. Defaults to none.
+
+RoutingControlRequest:
+  state: New state. `OFF` stops new requests.
+  share: Percentage of its normal traffic that the region receives. Defaults to `100`.
+  reason: Reason, recorded in the journal. Required with `force` or `override`.
+
+RoutingControlView:
+  id: Control ID, as `region` or `region/cluster`.
+  region: Region ID.
+  cluster: Cluster ID. Absent for the control of a whole region.
+  state: State of this control. A region that is `OFF` overrides its cluster controls.
+  share: Percentage of its normal traffic that the region receives while it is on.
+  changedAt: Time of the last change, if any.
+  changedBy: User or service that made the last change.
+  reason: Reason given for the last change.
+  version: Revision of the last change, or 0 if never changed.
+
+RoutingControlsRequest:
+  controls: Changes to apply atomically.
+  reason: Reason, recorded in the journal. Required with `force` or `override`.
+
+RoutingControlsRequestTurn:
+  id: Control ID, as `region` or `region/cluster`.
+  state: New state. `OFF` stops new requests.
+  share: Percentage of its normal traffic that the region receives. Defaults to `100`.
+
+SafetyRuleDeclaration:
+  id: Rule ID. Optional; must match the path.
+  controls: IDs of the routing controls covered.
+  atLeast: >-
+    Minimum number of controls that must stay on. Set at least one of `atLeast`, `masterSwitch` and `waitPeriod`.
+  masterSwitch: Switch that must be `ON` for the controls to change. Defaults to none.
+  waitPeriod: Minimum time between changes to the controls. Defaults to `0s`.
+
+SafetyRuleView:
+  id: Rule ID.
+  controls: IDs of the routing controls covered.
+  atLeast: Minimum number of controls that must stay on.
+  masterSwitch: Switch that must be `ON` for the controls to change.
+  waitPeriod: Minimum time between changes to the controls.
+  builtIn: Whether this is a built-in rule, which cannot be changed or overridden.
+  version: Revision of the last change to this resource.
+
+Scaling:
+  min: Minimum number of instances. Defaults to `1`.
+  max: Maximum number of instances.
+  nodeRate: Target requests per second per instance. Defaults to none.
+  latency: Target mean response time. Defaults to none.
+  cpu: Target CPU usage per instance, in percent of one core. Defaults to none.
+  stabilizationWindow: Time that load must stay low before scaling down. Defaults to `5m`.
+
+ScheduledSwitchover:
+  at: Scheduled start time.
+  from: Primary to replace. The schedule is void if the primary changes first.
+  target: Node to promote. If absent, the best standby is chosen.
+  by: User who scheduled the switchover.
+  reason: Reason given. May be empty.
+
+ServerRestartRequest:
+  reason: Reason, recorded in the journal. Required with `force`.
+  primary: Whether a primary switches over first or restarts in place. Defaults to `SWITCHOVER`.
+  restartTimeout: Time allowed for the restart. Defaults to `5m`, or `1m` for a primary restarted in place.
+  healthyTimeout: >-
+    Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`).
+
+Servicing:
+  clones: Pending reinitializations, by node ID.
+  restarts: Latest restart of each node, by node ID.
+  rollout: Progress of applying the declared parameters, if any.
+
+ServicingClone:
+  since: Fencing token of the request. Earlier clones do not satisfy it.
+  by: User who requested the clone.
+  reason: Reason given.
+
+ServicingRestart:
+  id: Restart ID. A server restarts at most once per ID.
+  by: User or service that requested the restart.
+  until: Deadline after which the restart is aborted.
+  state: "`ORDERED` is pending, `DONE` is completed, and `GIVEN_UP` is aborted."
+  detail: Reason that the restart was aborted. Otherwise empty.
+
+ServicingRollout:
+  digest: Digest of the declared parameters.
+  names: Parameters being set or removed.
+  stage: Progress. `STOPPED` means that a server rejected the parameters.
+  detail: Reason that the rollout stopped. Otherwise empty.
+
+SpareSettings:
+  required: Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares.
+  stabilisation: Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`.
+
+SpareWorkTakeover:
+  epoch: Epoch in which the activation started.
+  spare: Node ID of the spare.
+  lost: Node that the spare replaces, if any.
+  cause: Human-readable cause.
+  step: Current step.
+  since: Start time of the step.
+  blocked: Reason that the step is overdue, if it is.
+
+SparesStatus:
+  epoch: Counter that increases with each activation or release.
+  lacking: Number of missing nodes for which no spare is left.
+  active: Spares that receive traffic.
+  called: Spares whose activation through webhooks is in progress.
+  paused: Pause of automatic failover for this cluster. Absent unless paused.
+
+SparesView:
+  cluster: Cluster ID.
+  epoch: Counter that increases with each activation or release.
+  required: Number of nodes that must receive traffic.
+  serving: Number of nodes that receive traffic, including active spares.
+  lacking: Number of missing nodes for which no spare is left.
+  active: Spares that receive traffic.
+  called: Spares whose activation through webhooks is in progress.
+  rejoining: Released spares and fenced nodes that have yet to rejoin.
+  ready: Spares available for activation.
+  paused: Pause of automatic failover for this cluster. Absent unless paused.
+  pausedEverywhere: Pause of automatic failover for all clusters. Absent unless paused.
+  next: Human-readable decisions that would be made now.
+
+StandbyView:
+  name: Application name of the standby, which is its node ID.
+  state: WAL sender state, such as `streaming` or `catchup`.
+  syncState: One of `async`, `potential`, `sync` and `quorum`.
+  sent: Last LSN sent to the standby.
+  written: Last LSN written by the standby.
+  flushed: Last LSN flushed by the standby.
+  replayed: Last LSN replayed by the standby.
+  silentMillis: Time since the standby's last reply, in milliseconds.
+
+StatusView:
+  tableRevision: Revision of this gateway's routing table.
+  storeInContact: Whether the store is reachable. If not, this is the last known state.
+  pausedEverywhere: Pause of automatic failover for all clusters. Absent unless paused.
+  regions: Status of each region.
+  clusters: Status of each cluster.
+
+StatusViewClusterStatus:
+  id: Cluster ID.
+  nodes: Number of nodes.
+  healthy: Number of healthy nodes.
+  takingTraffic: Number of nodes to which this gateway routes.
+  panic: Whether so few nodes are available that this gateway routes to all of them, regardless of health.
+  primary: Primary state of an active-passive cluster.
+  spares: Spare state of an N+1 cluster.
+  fault: Injected fault, which may have expired.
+  lostDependency: >-
+    Cluster in `check.dependsOn` that is down. While present, only refused connections count as failed checks.
+  members: Nodes, sorted by ID.
+
+StatusViewNodeStatus:
+  id: Node ID.
+  region: Region ID.
+  zone: Zone ID within the region.
+  address: Address of the node, as `host:port`.
+  weight: Traffic share relative to the other nodes. 0 receives no traffic.
+  role: Current role in the cluster.
+  adminState: >-
+    Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE`
+    is out of service.
+  phase: "`SYNCHRONISING` while the node joins, then `SERVING`."
+  health: Verdict of the observer quorum.
+  degraded: Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share.
+  since: Time of the last verdict change.
+  reason: Human-readable reason for the verdict.
+  takesTraffic: Whether this gateway sends new requests to the node.
+  outstanding: Number of in-flight requests from this gateway.
+  ejectedUntil: End of the node's ejection by this gateway. Absent unless ejected.
+
+StatusViewRegionStatus:
+  id: Region ID.
+  displayName: Human-readable name.
+  zones: Failure domains within the region.
+  "off": Whether the region's routing control is off.
+  share: Percentage of its normal traffic that the region receives while it is on.
+  nodes: Number of nodes in all clusters.
+  takingTraffic: Number of nodes to which this gateway routes.
+
+StickyCookie:
+  name: Cookie name.
+  maxAge: Cookie lifetime, up to `400d`. By default, it expires when the browser closes.
+  keeps: Whether clients stay on a node or in a region. Defaults to `NODE`.
+
+Strategy:
+  type: Deployment strategy. Defaults to `ROLLING`.
+  maxSurge: Maximum number of instances above the desired count. Defaults to `1`.
+  maxUnavailable: Maximum number of serving instances below the desired count. Defaults to `0`.
+  steps: >-
+    Traffic steps. Defaults to 10, 25, 50 and 100 percent for `1m` each (`CANARY`), or 0 percent for `10s` and then 100
+    (`BLUE_GREEN`).
+  scaleDownDelay: Time that old instances are retained for a fast rollback. Defaults to `10m`.
+  analysis: Thresholds for comparing the new release with the previous one.
+
+StrategyAnalysis:
+  maxErrorPercent: >-
+    Allowed increase of the error rate, in percentage points. Applies from five errors. Defaults to `5`.
+  maxSlowdown: Allowed ratio of mean response times. Increases of up to 50 ms always pass. Defaults to `2`.
+  minRequests: Number of requests required before the release is evaluated. Defaults to `20`.
+
+StrategyStep:
+  share: Percentage of the region's traffic routed to the new release.
+  hold: Time that the step must stay healthy. Defaults to `1m`.
+  approval: Whether an operator must also promote the step. Defaults to `false`.
+
+SwitchoverRequest:
+  target: Node to promote. Defaults to the best standby.
+  at: Start time, at most 30 days ahead. Defaults to now.
+  reason: Reason, recorded in the journal.
+  epoch: Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
+
+SynchronisationHook:
+  path: Path on the node that is polled with GET until it returns 200.
+  interval: Time between requests. Defaults to `1s`.
+  timeout: Timeout of one request. Defaults to `2s`.
+
+Synchronous:
+  required: Number of standbys that must flush a commit before it is acknowledged. 0 gives no guarantee.
+  standbys: Standbys that count toward the quorum.
+
+TalkCheck:
+  send: Text sent after connecting. Defaults to none.
+  expect: Text required in the response. Defaults to none, so connecting is sufficient.
+
+WebhookSettings:
+  fence: >-
+    URL that stops a node from serving. Required except in N+1 clusters. `{node}` and `{address}` are substituted in all
+    URLs.
+  promote: URL that makes a node active. 200 or 204 confirms it.
+  verify: URL that verifies the new active node. Defaults to none, so the health check decides.
+  rejoin: URL that returns a node to the cluster as a standby or spare. Defaults to none.
+  primary: Node that is active when the cluster is declared. Defaults to the node with the highest priority.
+  timeout: Timeout of one call. Defaults to `5s`.
+  authorization: >-
+    Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to
+    none.
+  timing: Timeouts of the failover phases.
+  flapping: Limit on repeated automatic failovers.
+  hooks: HTTP hooks called before or after a failover or switchover. Defaults to none.

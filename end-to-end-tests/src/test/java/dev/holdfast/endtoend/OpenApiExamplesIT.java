@@ -1,0 +1,128 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Sends each request body example in Swagger UI as a dry run, after the setup requests that its description lists. */
+@ExtendWith(DefaultQuickstart.class)
+class OpenApiExamplesIT {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final Pattern SETUP = Pattern.compile("^(PUT|POST) (\\S+) (.+)$", Pattern.MULTILINE);
+    private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");
+    private static final int DEFAULT_GATEWAY_PORT = 8080;
+
+    private final RunningQuickstart quickstart;
+    private final Deque<String> created = new ArrayDeque<>();
+
+    OpenApiExamplesIT(RunningQuickstart quickstart) {
+        this.quickstart = quickstart;
+    }
+
+    static List<Arguments> examples(RunningQuickstart quickstart) throws IOException, InterruptedException {
+        List<Arguments> examples = new ArrayList<>();
+        JsonNode paths = quickstart.control().get("/v3/api-docs").path("paths");
+        paths.forEachEntry((path, item) -> item.forEachEntry((method, operation) -> {
+            if (operation.has("requestBody")) {
+                String name = operation.path("operationId").asString();
+                examples.add(argumentSet(name, method.toUpperCase(Locale.ROOT), path, operation));
+            }
+        }));
+        return examples;
+    }
+
+    @AfterEach
+    void deleteCreatedResources() throws IOException, InterruptedException {
+        for (String path : created) {
+            quickstart.control().delete(path.contains("/hosts/") ? path + "?force=true&reason=cleanup" : path);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("examples")
+    void acceptsExample(String method, String template, JsonNode operation) throws IOException, InterruptedException {
+        String createdId = setUp(operation.at("/requestBody/description").asString(""));
+        String path = template;
+        for (JsonNode parameter : operation.path("parameters")) {
+            String placeholder = "{" + parameter.path("name").asString("") + "}";
+            path = path.replace(placeholder, parameter.path("example").asString(createdId));
+        }
+        // The examples assume that db-3 is a standby, but another test may have promoted it.
+        if (path.contains("db-3") && primary().equals("db-3")) {
+            path = path.replace("db-3", "db-2");
+        }
+        for (var content : operation.at("/requestBody/content").properties()) {
+            JsonNode example = content.getValue().required("example");
+            String body = example.isString() ? example.asString() : example.toString();
+            assertAccepted(method, path + "?dryRun=true", content.getKey(), body);
+        }
+    }
+
+    private String primary() throws IOException, InterruptedException {
+        return quickstart
+                .control()
+                .get("/api/v1/clusters/db/primary")
+                .path("primary")
+                .asString();
+    }
+
+    /** Sends the setup requests and returns the ID in the last response. */
+    private String setUp(String description) {
+        String id = "";
+        Matcher request = SETUP.matcher(description);
+        while (request.find()) {
+            String path = request.group(2).replace("{id}", id);
+            String response = assertAccepted(request.group(1), path, "application/json", request.group(3));
+            id = JSON.readTree(response).path("id").asString();
+            if (request.group(1).equals("PUT")) {
+                created.push(path);
+            }
+        }
+        return id;
+    }
+
+    /** Retries, because some resources reach the required state asynchronously. */
+    private String assertAccepted(String method, String path, String type, String body) {
+        int offset = URI.create(quickstart.gateway()).getPort() - DEFAULT_GATEWAY_PORT;
+        String shifted = PORT.matcher(body).replaceAll(port -> String.valueOf(Integer.parseInt(port.group()) + offset));
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(quickstart.statusPage()).resolve(path))
+                .timeout(Duration.ofSeconds(20))
+                .header("Authorization", "Bearer " + quickstart.token())
+                .header("Content-Type", type)
+                .method(method, BodyPublishers.ofString(shifted))
+                .build();
+        List<String> responses = new ArrayList<>();
+        await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            HttpResponse<String> response = Http.CLIENT.send(request, BodyHandlers.ofString());
+            responses.add(response.body());
+            assertThat(response.statusCode())
+                    .as("%s %s: %s", method, path, response.body())
+                    .isBetween(200, 299);
+        });
+        return responses.getLast();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.holdfast.api.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+class OpenApiDocumentTest {
+
+    private static final String SERVICE = """
+            {"paths": {"/nodes": {"put": {
+               "operationId": "putNode", "summary": "Put a node", "tags": ["Nodes"],
+               "parameters": [{"name": "zone", "in": "query", "schema": {"example": "a"}}],
+               "requestBody": {"content": {"application/json": {
+                 "schema": {"$ref": "#/components/schemas/dev.holdfast.api.Node.View"}}}}}}},
+             "components": {"schemas": {
+               "dev.holdfast.model.Unused": {},
+               "dev.holdfast.api.Node.View": {"properties": {
+                 "weight": {"type": "integer"},
+                 "peer": {"$ref": "#/components/schemas/dev.holdfast.api.Node.View"}}}}}}""";
+
+    private static final String OTHER_SERVICE =
+            SERVICE.replace("/nodes", "/spares").replace("putNode", "putSpare");
+
+    private OpenApiDocument document;
+    private JsonNode written;
+
+    @BeforeEach
+    void writeTwoServices(@TempDir Path docs) throws IOException {
+        Path sources = Files.createDirectory(docs.resolve("openapi"));
+        Files.writeString(sources.resolve("base.yaml"), "tags: [{name: Nodes}]");
+        Files.writeString(sources.resolve("properties.yaml"), "NodeView: {weight: Traffic share, peer: Peer}");
+        Files.writeString(sources.resolve("parameters.yaml"), "query: {zone: {description: Zone}}");
+        Files.writeString(sources.resolve("examples.yaml"), "operations: {putNode: {body: {}}, putSpare: {body: {}}}");
+        document = new OpenApiDocument(docs);
+        document.write("one", SERVICE);
+        document.write("two", OTHER_SERVICE);
+        written = OpenApiDocument.YAML.readTree(docs.resolve("openapi.yaml"));
+    }
+
+    @Test
+    void mergesServicesThatShareARecursiveSchema() {
+        document.check("one", SERVICE);
+        document.check("two", OTHER_SERVICE);
+
+        assertThat(written.path("paths").propertyNames()).containsExactly("/nodes", "/spares");
+        assertThat(written.at("/components/schemas").propertyNames()).containsExactly("NodeView");
+        assertThat(written.findValuesAsString("$ref")).containsOnly("#/components/schemas/NodeView");
+    }
+
+    @Test
+    void removesExamplesFromFilters() {
+        assertThat(written.requiredAt("/paths/~1nodes/put/parameters").findValues("example"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "integer, string, /components/schemas/NodeView/properties/weight/type",
+        "/nodes, /members, /paths//nodes",
+        "weight, share, properties.yaml lacks NodeView.share",
+        "weight, share, properties.yaml has obsolete NodeView.weight",
+        "zone, rack, parameters.yaml lacks query.rack",
+        "putNode, addNode, examples.yaml lacks a body for addNode",
+        "summary, description, putNode lacks a summary",
+        "Nodes, nodes-controller, base.yaml lacks the tag of putNode",
+        "Unused, NodeView, schema names"
+    })
+    void rejectsUndocumentedChanges(String before, String after, String error) {
+        assertThatThrownBy(() -> document.check("one", SERVICE.replace(before, after)))
+                .hasMessageContaining(error);
+    }
+
+    @Test
+    void rejectsSchemasThatDifferBetweenServices() throws IOException {
+        document.write("two", OTHER_SERVICE.replace("integer", "string"));
+
+        assertThatThrownBy(() -> document.check("one", SERVICE)).hasMessageContaining("NodeView/properties/weight");
+    }
+
+    @Test
+    void rejectsDuplicateOperationIds() throws IOException {
+        document.write("three", SERVICE.replace("/nodes", "/members"));
+
+        assertThatThrownBy(() -> document.check("one", SERVICE)).hasMessageContaining("duplicate");
+    }
+}

@@ -1,0 +1,142 @@
+package dev.holdfast.api.openapi;
+
+import static dev.holdfast.api.openapi.OpenApiDocument.YAML;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds the descriptions and examples in {@code docs/openapi} to the generated document of one service. Single use. */
+final class ServiceDocument {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /** The name of a type argument is appended to that of its generic type, with a capital first letter. */
+    private static final Pattern QUALIFIED_NAME = Pattern.compile("[dD]ev\\.holdfast\\.[\\w.$]+");
+
+    private static final Set<String> SHARED_PARAMETERS =
+            Set.of("If-Match", "If-None-Match", "Idempotency-Key", "dryRun");
+
+    private final ObjectNode document;
+    private final List<String> tags;
+    private final JsonNode properties;
+    private final JsonNode parameters;
+    private final JsonNode examples;
+    private final Set<String> errors = new TreeSet<>();
+
+    ServiceDocument(Path sources, String json) {
+        assertThat(JSON.readTree(json).at("/components/schemas").propertyNames().stream()
+                        .map(ServiceDocument::shortenNames))
+                .as("schema names; rename one of the types or give it a @Schema name")
+                .doesNotHaveDuplicates();
+        document = (ObjectNode) JSON.readTree(shortenNames(json));
+        tags = YAML.readTree(sources.resolve("base.yaml")).path("tags").findValuesAsString("name");
+        properties = YAML.readTree(sources.resolve("properties.yaml"));
+        parameters = YAML.readTree(sources.resolve("parameters.yaml"));
+        examples = YAML.readTree(sources.resolve("examples.yaml"));
+    }
+
+    /** Returns the completed document, or fails with a list of everything that is missing. */
+    JsonNode describe() {
+        document.at("/components/schemas").forEachEntry(this::describeSchema);
+        document.path("paths")
+                .forEachEntry(
+                        (path, item) -> item.forEach(operation -> describeOperation(path, (ObjectNode) operation)));
+        assertThat(errors).as("errors in docs/openapi").isEmpty();
+        return document;
+    }
+
+    /** Turns {@code dev.holdfast.api.ReplicationView.Standby} into {@code ReplicationViewStandby}. */
+    private static String shortenNames(String text) {
+        return QUALIFIED_NAME
+                .matcher(text)
+                .replaceAll(name -> name.group().replaceAll("[dD]ev\\.([a-z]+\\.)+|[.$]", ""));
+    }
+
+    private void describeSchema(String name, JsonNode schema) {
+        JsonNode descriptions = properties.path(name.matches("Page[A-Z].*") ? "Page" : name);
+        schema.path("properties").forEachEntry((property, definition) -> {
+            String description = descriptions.path(property).asString("");
+            require(!description.isBlank(), "properties.yaml lacks " + name + "." + property);
+            ((ObjectNode) definition).put("description", description);
+        });
+        for (String property : descriptions.propertyNames()) {
+            require(schema.path("properties").has(property), "properties.yaml has obsolete " + name + "." + property);
+        }
+    }
+
+    private void describeOperation(String path, ObjectNode operation) {
+        String id = operation.path("operationId").asString();
+        JsonNode example = examples.path("operations").path(id);
+        require(operation.has("summary"), id + " lacks a summary");
+        require(tags.contains(operation.at("/tags/0").asString("")), "base.yaml lacks the tag of " + id);
+        operation.path("parameters").forEach(parameter -> describeParameter(path, (ObjectNode) parameter, example));
+        if (operation.path("requestBody") instanceof ObjectNode body) {
+            require(example.has("body"), "examples.yaml lacks a body for " + id);
+            describeBody(body, example);
+        }
+        Map<String, JsonNode> responses = new TreeMap<>();
+        operation.path("responses").forEachEntry(responses::put);
+        responses.forEach((status, response) -> {
+            if (response.findValuesAsString("$ref").contains("#/components/schemas/Problem")) {
+                moveToComponent("/components/responses/Problem" + status, (ObjectNode) response);
+            }
+        });
+        operation.putObject("responses").setAll(responses);
+    }
+
+    private void describeParameter(String path, ObjectNode parameter, JsonNode example) {
+        String name = parameter.path("name").asString();
+        String location = parameter.path("in").asString();
+        List<String> segments = List.of(path.split("/", -1));
+        String key = location.equals("path") ? segments.get(segments.indexOf("{" + name + "}") - 1) : name;
+
+        // Swagger UI would send the example of the parameter's type as a filter or cursor.
+        parameter.findParents("example").forEach(parent -> ((ObjectNode) parent).remove("example"));
+        parameters.path(location).path(key).forEachEntry(parameter::putIfAbsent);
+        example.path(location).optional(name).ifPresent(value -> parameter.set("example", value));
+        require(parameter.has("description"), "parameters.yaml lacks " + location + "." + key);
+        if (SHARED_PARAMETERS.contains(name)) {
+            moveToComponent("/components/parameters/" + name, parameter);
+        }
+    }
+
+    private void describeBody(ObjectNode body, JsonNode example) {
+        JsonNode value = example.path("body");
+        body.path("content")
+                .forEachEntry((type, content) -> ((ObjectNode) content)
+                        .set(
+                                "example",
+                                type.endsWith("yaml") ? body.stringNode(YAML.writeValueAsString(value)) : value));
+        if (example.has("setup")) {
+            String requests = example.path("setup")
+                    .valueStream()
+                    .map(name ->
+                            examples.path("setup").required(name.asString()).asString())
+                    .collect(Collectors.joining("\n"));
+            body.put("description", "On the quickstart, send these requests once first:\n\n```\n" + requests + "\n```");
+        }
+    }
+
+    private void moveToComponent(String pointer, ObjectNode definition) {
+        ObjectNode component = document.withObject(pointer);
+        require(component.isEmpty() || component.equals(definition), pointer + " has conflicting definitions");
+        component.setAll(definition);
+        definition.removeAll().put("$ref", "#" + pointer);
+    }
+
+    private void require(boolean condition, String error) {
+        if (!condition) {
+            errors.add(error);
+        }
+    }
+}
