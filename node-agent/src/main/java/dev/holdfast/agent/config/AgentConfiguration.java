@@ -14,25 +14,32 @@ import dev.holdfast.agent.supervision.Guard;
 import dev.holdfast.agent.supervision.GuardLoop;
 import dev.holdfast.agent.supervision.Housekeeping;
 import dev.holdfast.agent.supervision.LeaseWatch;
+import dev.holdfast.agent.supervision.ShutdownSwitchover;
 import dev.holdfast.agent.supervision.Wakefulness;
+import dev.holdfast.client.HttpClients;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
+import org.springframework.web.client.RestClient;
 
 /** Wires the agent of a PostgreSQL node. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = AgentConfiguration.HOST, havingValue = "false", matchIfMissing = true)
-@EnableConfigurationProperties(AgentSettings.class)
+@EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class})
 @ComponentScan({"dev.holdfast.agent.control", "dev.holdfast.agent.probe"})
 class AgentConfiguration {
 
@@ -47,6 +54,8 @@ class AgentConfiguration {
 
     /** Soon enough for what is kept for a day. */
     private static final Duration REPLACED_DATA_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration CONTROL_API_TIMEOUT = Duration.ofSeconds(5);
 
     /** Told when the server has ended or something was done to it; what listens is made after what tells it. */
     static final class Bell implements Runnable {
@@ -193,6 +202,35 @@ class AgentConfiguration {
     @Bean
     EndOfAgent endOfAgent(PostgresEngine engine, AgentSettings settings) {
         return new EndOfAgent(engine, settings.stopWithAgent());
+    }
+
+    /** The event is published before the web server stops, so the agent still receives the switchover's commands. */
+    @Bean
+    ApplicationListener<ContextClosedEvent> shutdownSwitchover(
+            AgentSettings agent,
+            ShutdownSwitchoverSettings settings,
+            Guard guard,
+            ObjectProvider<RestClient.Builder> builder,
+            LongSupplier nanoClock,
+            Patience.Pause pause) {
+        if (!agent.stopWithAgent() || settings.url().isEmpty()) {
+            return _ -> {};
+        }
+        var control = new HttpClients(builder.getObject(), CONTROL_API_TIMEOUT, settings.token())
+                .service(ShutdownSwitchover.ControlApi.class, settings.url().get(), CONTROL_API_TIMEOUT);
+        BooleanSupplier isPrimaryWithStandbys = () -> guard.status()
+                .seen()
+                .filter(server -> !server.inRecovery() && !server.standbys().isEmpty())
+                .isPresent();
+        var switchover =
+                new ShutdownSwitchover(control, agent.cluster(), agent.node(), isPrimaryWithStandbys, nanoClock, pause);
+        return _ -> {
+            try {
+                switchover.run(settings.timeout());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        };
     }
 
     /** @param endOfAgent closed after the loop, which would start the server again */

@@ -10,6 +10,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +72,12 @@ public record AgentSettings(
         @DefaultValue("2") @Min(1) @Max(100) int keepReplacedCopies,
         @NotNull @Valid Postgres postgres) {
 
+    /** A trailing backslash would continue the record on the next line. */
+    private static final String HBA_RECORD = "(local|host\\w*[ \\t]+\\S+)([ \\t]+\\S+){3,}(?<!\\\\)";
+
+    private static final String HBA_RULE =
+            "must be one pg_hba.conf record, such as \"host all all 10.0.0.0/8 scram-sha-256\"";
+
     public AgentSettings {
         if (confirmationTimeout.compareTo(isolationTimeout) > 0) {
             throw new IllegalArgumentException("holdfast.agent.confirmation-timeout (" + confirmationTimeout
@@ -93,6 +100,7 @@ public record AgentSettings(
      * @param programs where {@code postgres} is; empty for the newest version that is installed in the usual places
      * @param runAs the user that an agent which is root runs PostgreSQL as; empty for the owner of the data, or of their folder
      * @param replicationNetworks from which other agents and standbys come, as {@code pg_hba.conf} writes them
+     * @param hba {@code pg_hba.conf} records for clients, one line each; they precede those that the file already has
      * @param username a superuser, the same on all nodes
      * @param parameters further settings of PostgreSQL that the agent writes for you
      * @param archiveCommand {@code archive_command} of whichever node is the primary; empty leaves archiving to the user
@@ -113,6 +121,7 @@ public record AgentSettings(
             @DefaultValue("5432") @Min(1) @Max(65_535) int port,
             @DefaultValue("*") @NotNull String listenAddresses,
             @DefaultValue("samenet") @NotEmpty List<@NotBlank String> replicationNetworks,
+            @DefaultValue List<@Pattern(regexp = HBA_RECORD, message = HBA_RULE) String> hba,
             @DefaultValue("holdfast") @NotBlank String username,
             @NotBlank String password,
             @DefaultValue Map<String, String> parameters,
@@ -161,7 +170,8 @@ public record AgentSettings(
                 postgres.programs().map(Path::of),
                 postgres.runAs(),
                 stateDirectory.toAbsolutePath().resolve("postgres.log"),
-                new EngineSettings.Network(postgres.port(), postgres.listenAddresses(), postgres.replicationNetworks()),
+                new EngineSettings.Network(
+                        postgres.port(), postgres.listenAddresses(), postgres.replicationNetworks(), postgres.hba()),
                 new EngineSettings.Access(postgres.username(), postgres.password()),
                 postgres.allParameters(),
                 postgres.restoreCommand(),

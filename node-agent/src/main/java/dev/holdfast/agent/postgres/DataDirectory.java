@@ -79,7 +79,7 @@ final class DataDirectory {
     }
 
     /** Writes the agent's settings and entries; touches the user's files only to name ours in them, once. */
-    void configure(OwnedSettings settings, String role, List<String> networks, boolean closed)
+    void configure(OwnedSettings settings, String role, EngineSettings.Network network, boolean closed)
             throws PostgresException {
         attempt("write the agent's settings", () -> {
             if (settings.receiving().isPresent()) {
@@ -96,7 +96,7 @@ final class DataDirectory {
             }
             Path hba = configuration.resolve("pg_hba.conf");
             String entries = Files.readString(hba);
-            String wanted = HbaBlock.applied(entries, role, networks, closed);
+            String wanted = HbaBlock.applied(entries, role, network.replicationNetworks(), network.hba(), closed);
             if (!wanted.equals(entries)) {
                 DurableFile.edit(hba, wanted);
             }

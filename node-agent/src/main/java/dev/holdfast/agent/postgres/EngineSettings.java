@@ -34,11 +34,12 @@ public record EngineSettings(
         parameters = Map.copyOf(parameters);
     }
 
-    /** Where the server listens, and from where agents and standbys come. */
-    public record Network(int port, String listenAddresses, List<String> replicationNetworks) {
+    /** The listen address, the networks of agents and standbys, and the {@code pg_hba.conf} records for clients. */
+    public record Network(int port, String listenAddresses, List<String> replicationNetworks, List<String> hba) {
 
         public Network {
             replicationNetworks = List.copyOf(replicationNetworks);
+            hba = List.copyOf(hba);
         }
     }
 

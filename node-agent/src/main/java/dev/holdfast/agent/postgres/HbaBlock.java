@@ -18,6 +18,9 @@ final class HbaBlock {
 
     private static final String CLOSED = "host all all all reject";
 
+    /** Marks the configured records, so that a final reject among them is not mistaken for {@link #CLOSED}. */
+    private static final String CLIENT_SUFFIX = " # holdfast.agent.postgres.hba";
+
     private HbaBlock() {}
 
     /** Whether the file keeps everyone out but the agents. */
@@ -33,9 +36,10 @@ final class HbaBlock {
      *
      * @param role of the agents
      * @param networks from which other agents and standbys come, in the form of the file
+     * @param clients records for clients, which have no effect while the server is closed
      * @param closed whether everyone else is kept out
      */
-    static String applied(String file, String role, List<String> networks, boolean closed) {
+    static String applied(String file, String role, List<String> networks, List<String> clients, boolean closed) {
         List<String> block = new ArrayList<>();
         block.add(BEGIN);
         for (String network : concat(List.of("127.0.0.1/32", "::1/128"), networks)) {
@@ -45,6 +49,7 @@ final class HbaBlock {
             block.add(LOCAL_CLOSED);
             block.add(CLOSED);
         }
+        clients.forEach(client -> block.add(client + CLIENT_SUFFIX));
         block.add(END);
         return block.stream().collect(Collectors.joining("\n", "", "\n")) + without(file);
     }

@@ -301,8 +301,7 @@ final class LocalServer {
 
     void configure(DataDirectory directory, OwnedSettings wanted, boolean closed) throws PostgresException {
         configured = Optional.of(new Configured(wanted, closed));
-        directory.configure(
-                wanted, settings.access().username(), settings.network().replicationNetworks(), closed);
+        directory.configure(wanted, settings.access().username(), settings.network(), closed);
     }
 
     /** @param synchronous value of {@code synchronous_standby_names}; empty leaves the user's */

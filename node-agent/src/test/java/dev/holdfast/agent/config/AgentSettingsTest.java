@@ -39,6 +39,7 @@ class AgentSettingsTest {
                         5432,
                         "*",
                         List.of("samenet"),
+                        List.of(),
                         "holdfast",
                         "secret",
                         Map.of(),

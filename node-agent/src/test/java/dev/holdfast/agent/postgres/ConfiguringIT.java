@@ -35,7 +35,7 @@ class ConfiguringIT {
                 Optional.empty(),
                 Optional.empty(),
                 folder.resolve("postgres.log"),
-                new EngineSettings.Network(5432, "127.0.0.1", List.of("samenet")),
+                new EngineSettings.Network(5432, "127.0.0.1", List.of("samenet"), List.of()),
                 new EngineSettings.Access("holdfast", "secret"),
                 Map.of(),
                 Optional.empty(),

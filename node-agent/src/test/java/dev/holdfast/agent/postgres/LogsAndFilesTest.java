@@ -81,11 +81,23 @@ class LogsAndFilesTest {
     }
 
     @Test
+    void clientRecordsNeitherOpenAClosedServerNorCloseAnOpenOne() {
+        List<String> clients = List.of("host shop app all scram-sha-256", "host all all all reject");
+
+        String closed = HbaBlock.applied("", "holdfast", List.of("samenet"), clients, true);
+        String open = HbaBlock.applied(closed, "holdfast", List.of("samenet"), clients, false);
+
+        assertThat(closed).containsSubsequence("host all all all reject\n", "host shop app");
+        assertThat(open).containsOnlyOnce("host shop app");
+        assertThat(HbaBlock.isClosed(open)).isFalse();
+    }
+
+    @Test
     void itsEntriesForClientsLeaveTheUsersAlone() {
         String users = "# mine\nlocal all all peer\nhost all all 10.0.0.0/8 scram-sha-256\n";
 
-        String closed = HbaBlock.applied(users, "holdfast", List.of("samenet"), true);
-        String open = HbaBlock.applied(closed, "holdfast", List.of("samenet"), false);
+        String closed = HbaBlock.applied(users, "holdfast", List.of("samenet"), List.of(), true);
+        String open = HbaBlock.applied(closed, "holdfast", List.of("samenet"), List.of(), false);
 
         assertThat(HbaBlock.isClosed(closed)).isTrue();
         assertThat(HbaBlock.isClosed(open)).isFalse();
