@@ -1,0 +1,74 @@
+# Builds every Holdfast image. Use deploy/build-images or `docker compose build`; see docs/install/images.md.
+# The syntax is limited to what both BuildKit and the classic builder accept.
+ARG JDK_IMAGE=eclipse-temurin:25-jdk
+ARG JRE_IMAGE=eclipse-temurin:25-jre
+ARG POSTGRES_IMAGE=postgres:18-trixie
+
+# Selects Maven's input, so that other changes do not invalidate the cached build.
+FROM ${JDK_IMAGE} AS sources
+WORKDIR /context
+COPY . ./
+RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main docs/openapi.yaml /source
+
+FROM ${JDK_IMAGE} AS build
+COPY deploy/images/prepare-base /usr/local/sbin/
+RUN prepare-base
+WORKDIR /source
+COPY --from=sources /source ./
+RUN set -e; \
+    modules="gateway-service health-service failover-service region-service node-agent"; \
+    ./mvnw -B -ntp -q -Dquick -Dmaven.test.skip=true -pl "$(echo $modules | tr ' ' ,)" -am package; \
+    for module in $modules; do \
+      java -Djarmode=tools -jar "$module/target/$module.jar" extract --layers \
+        --application-filename application.jar --destination "/layers/$module"; \
+    done; \
+    javac -d /layers/sample-node quickstart-launcher/src/main/java/dev/holdfast/quickstart/node/SampleNode.java; \
+    rm -rf ./*/target
+
+FROM ${JRE_IMAGE} AS jre
+COPY deploy/images/prepare-base /usr/local/sbin/
+RUN prepare-base
+WORKDIR /opt/holdfast
+
+# The HTTP application behind the sample cluster. Arguments: NAME ZONE PORT.
+FROM jre AS sample-node
+COPY --from=build /layers/sample-node/ ./
+ENV BIND_ADDRESS=0.0.0.0
+USER 10001:10001
+ENTRYPOINT ["java", "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "dev.holdfast.quickstart.node.SampleNode"]
+
+# node-agent with PostgreSQL. The bundled store and the setup jobs use this image too.
+FROM ${POSTGRES_IMAGE} AS node-agent
+COPY deploy/images/prepare-base /usr/local/sbin/
+RUN prepare-base
+COPY --from=jre /opt/java /opt/java
+ENV PATH=/opt/java/openjdk/bin:$PATH \
+    HOLDFAST_COMPONENT=node-agent \
+    PGDATA=/var/lib/holdfast/pgdata \
+    PGHOST=/tmp \
+    PGUSER=holdfast \
+    PGDATABASE=postgres
+WORKDIR /opt/holdfast
+COPY --from=build /layers/node-agent/dependencies/ ./
+COPY --from=build /layers/node-agent/snapshot-dependencies/ /layers/node-agent/application/ ./
+COPY deploy/images/holdfast-java /usr/local/bin/
+RUN holdfast-java --train
+COPY deploy/generate-secrets deploy/images/holdfast-postgres deploy/images/holdfast-declare /usr/local/bin/
+LABEL org.opencontainers.image.title="Holdfast node-agent"
+USER 10001:10001
+EXPOSE 5432 9401
+STOPSIGNAL SIGTERM
+ENTRYPOINT ["holdfast-postgres"]
+CMD ["agent"]
+
+# One of gateway-service, health-service, failover-service and region-service.
+FROM jre AS service
+ARG SERVICE=gateway-service
+ENV HOLDFAST_COMPONENT=${SERVICE}
+COPY --from=build /layers/${SERVICE}/dependencies/ ./
+COPY --from=build /layers/${SERVICE}/snapshot-dependencies/ /layers/${SERVICE}/application/ ./
+COPY deploy/images/holdfast-java /usr/local/bin/
+RUN holdfast-java --train
+LABEL org.opencontainers.image.title="Holdfast ${SERVICE}"
+USER 10001:10001
+ENTRYPOINT ["holdfast-java"]

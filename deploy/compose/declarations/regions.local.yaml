@@ -1,0 +1,2 @@
+displayName: Docker Compose
+zones: [a, b, c]

@@ -1,0 +1,173 @@
+# Holdfast on one Docker engine, with two sample HTTP nodes and a three-node PostgreSQL cluster.
+#   docker compose up --wait
+#   docker compose exec gateway cat /etc/holdfast/secrets/admin-token
+# See docs/install/compose.md.
+name: holdfast
+
+# Taken from the environment when set. The defaults are in the Dockerfile.
+x-base-images: &base-images
+  JDK_IMAGE:
+  JRE_IMAGE:
+  POSTGRES_IMAGE:
+
+x-container: &container
+  # All images are built locally.
+  pull_policy: never
+  restart: unless-stopped
+  read_only: true
+  # Netty loads its native transport from the temporary directory.
+  tmpfs: ["/tmp:exec,mode=1777"]
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  stop_grace_period: 30s
+
+x-healthcheck: &healthcheck
+  interval: 3s
+  timeout: 3s
+  start_period: 5m
+
+x-holdfast: &holdfast
+  <<: *container
+  mem_limit: 1g
+  volumes:
+    - &settings ./deploy/compose/application.yaml:/opt/holdfast/config/application.yaml:ro,z
+    - &secrets secrets:/etc/holdfast/secrets:ro
+  depends_on:
+    store: {condition: service_healthy}
+
+x-database: &database
+  <<: *container
+  image: holdfast/node-agent:dev
+  shm_size: 256m
+  healthcheck:
+    <<: *healthcheck
+    test: curl -fsS http://127.0.0.1:9401/readiness
+  depends_on:
+    secrets: {condition: service_completed_successfully}
+
+x-web: &web
+  <<: *container
+  image: holdfast/sample-node:dev
+  healthcheck:
+    <<: *healthcheck
+    test: curl -fsS http://127.0.0.1:8080/health
+  # The classic builder builds independent services in parallel, and would compile the sources twice.
+  depends_on:
+    secrets: {condition: service_completed_successfully}
+
+services:
+  secrets:
+    <<: *container
+    image: holdfast/node-agent:dev
+    build: {context: ., target: node-agent, args: *base-images}
+    command: generate-secrets /etc/holdfast/secrets
+    restart: "no"
+    network_mode: none
+    volumes: ["secrets:/etc/holdfast/secrets"]
+
+  store:
+    <<: *database
+    command: store /etc/holdfast/secrets/store-password
+    volumes: [*secrets, "store:/var/lib/holdfast"]
+    healthcheck:
+      <<: *healthcheck
+      test: pg_isready
+
+  region:
+    <<: *holdfast
+    image: holdfast/region-service:dev
+    build:
+      context: .
+      target: service
+      args: {<<: *base-images, SERVICE: region-service}
+    healthcheck:
+      <<: *healthcheck
+      test: curl -fsS http://127.0.0.1:9101/actuator/health/readiness
+
+  health:
+    <<: *holdfast
+    image: holdfast/health-service:dev
+    build:
+      context: .
+      target: service
+      args: {<<: *base-images, SERVICE: health-service}
+    healthcheck:
+      <<: *healthcheck
+      test: curl -fsS http://127.0.0.1:9201/actuator/health/readiness
+
+  failover:
+    <<: *holdfast
+    image: holdfast/failover-service:dev
+    build:
+      context: .
+      target: service
+      args: {<<: *base-images, SERVICE: failover-service}
+    healthcheck:
+      <<: *healthcheck
+      test: curl -fsS http://127.0.0.1:9301/actuator/health/readiness
+    # Compose stops services in reverse order, so `down` does not trigger a failover.
+    depends_on:
+      store: {condition: service_healthy}
+      db-1: {condition: service_started}
+      db-2: {condition: service_started}
+      db-3: {condition: service_started}
+
+  declare:
+    <<: *container
+    image: holdfast/node-agent:dev
+    command: holdfast-declare http://region:9101 /etc/holdfast/secrets/admin-token /declarations
+    restart: "no"
+    volumes: [*secrets, "./deploy/compose/declarations:/declarations:ro,z"]
+    depends_on:
+      region: {condition: service_healthy}
+
+  gateway:
+    <<: *holdfast
+    image: holdfast/gateway-service:dev
+    build:
+      context: .
+      target: service
+      args: {<<: *base-images, SERVICE: gateway-service}
+    healthcheck:
+      <<: *healthcheck
+      test: curl -fsS http://127.0.0.1:9000/actuator/health/readiness
+    depends_on:
+      declare: {condition: service_completed_successfully}
+    volumes: [*settings, *secrets, "gateway:/var/lib/holdfast"]
+    ports:
+      - 127.0.0.1:${HOLDFAST_HTTP_PORT:-8080}:8080
+      - 127.0.0.1:${HOLDFAST_CONTROL_PORT:-9000}:9000
+      - 127.0.0.1:${HOLDFAST_READ_WRITE_PORT:-6432}:6432
+      - 127.0.0.1:${HOLDFAST_READ_ONLY_PORT:-6433}:6433
+
+  db-1:
+    <<: *database
+    environment: {HOLDFAST_AGENT_NODE: db-1}
+    volumes: [*settings, *secrets, "db-1:/var/lib/holdfast"]
+
+  db-2:
+    <<: *database
+    environment: {HOLDFAST_AGENT_NODE: db-2}
+    volumes: [*settings, *secrets, "db-2:/var/lib/holdfast"]
+
+  db-3:
+    <<: *database
+    environment: {HOLDFAST_AGENT_NODE: db-3}
+    volumes: [*settings, *secrets, "db-3:/var/lib/holdfast"]
+
+  web-1:
+    <<: *web
+    build: {context: ., target: sample-node, args: *base-images}
+    command: web-1 a 8080
+
+  web-2:
+    <<: *web
+    command: web-2 b 8080
+
+volumes:
+  secrets:
+  store:
+  gateway:
+  db-1:
+  db-2:
+  db-3:
