@@ -1,0 +1,132 @@
+{{/* Templates that take a dict expect `root` (the chart's context) and `component` (the suffix of resource names). */}}
+
+{{- define "holdfast.fullname" -}}
+{{- $default := contains "holdfast" .Release.Name | ternary .Release.Name (print .Release.Name "-holdfast") }}
+{{- .Values.fullnameOverride | default $default }}
+{{- end }}
+
+{{- define "holdfast.name" -}}
+{{ include "holdfast.fullname" .root }}-{{ .component }}
+{{- end }}
+
+{{/* Without `component`, selects the whole release. */}}
+{{- define "holdfast.selector" -}}
+app.kubernetes.io/name: holdfast
+app.kubernetes.io/instance: {{ .root.Release.Name | quote }}
+{{- with .component }}
+app.kubernetes.io/component: {{ . }}
+{{- end }}
+{{- end }}
+
+{{/* Name, namespace and labels, in that order. Optional: `suffix`, `namespace`. */}}
+{{- define "holdfast.metadata" -}}
+name: {{ include "holdfast.name" . }}{{ with .suffix }}-{{ . }}{{ end }}
+namespace: {{ .namespace | default .root.Release.Namespace | quote }}
+labels:
+  {{- include "holdfast.selector" . | nindent 2 }}
+  app.kubernetes.io/version: {{ .root.Chart.AppVersion | quote }}
+  app.kubernetes.io/managed-by: {{ .root.Release.Service }}
+{{- end }}
+
+{{/* The API port of each service. */}}
+{{- define "holdfast.ports" -}}
+{gateway: 9000, region: 9101, health: 9201, failover: 9301}
+{{- end }}
+
+{{- define "holdfast.controlUrl" -}}
+http://{{ include "holdfast.fullname" . }}-control.{{ .Release.Namespace }}.svc:{{ .Values.gateway.controlService.port }}
+{{- end }}
+
+{{- define "holdfast.authSecret" -}}
+{{ .Values.auth.existingSecret | default (print (include "holdfast.fullname" .) "-auth") }}
+{{- end }}
+
+{{/* postgresClusters with their defaults, and with the name of the password's Secret as `secret`. */}}
+{{- define "holdfast.postgresClusters" -}}
+{{- $clusters := dict }}
+{{- range $id, $values := .Values.postgresClusters }}
+  {{- $cluster := mustMergeOverwrite (deepCopy $.Values.postgresDefaults) (deepCopy $values) }}
+  {{- $generated := printf "%s-pg-%s" (include "holdfast.fullname" $) $id }}
+  {{- $_ := set $clusters $id (set $cluster "secret" ($cluster.existingSecret | default $generated)) }}
+{{- end }}
+{{- toYaml $clusters }}
+{{- end }}
+
+{{/* The gateway's PostgreSQL ports, as a map from the key in the values to the port. */}}
+{{- define "holdfast.listeners" -}}
+{{- $ports := dict }}
+{{- $managed := include "holdfast.postgresClusters" . | fromYaml }}
+{{- range $key, $clusters := dict "clusters" .Values.clusters "postgresClusters" $managed }}
+  {{- range $id, $cluster := $clusters }}
+    {{- range $kind, $port := pick (dig "postgresql" "listeners" dict $cluster) "readWrite" "readOnly" }}
+      {{- $_ := set $ports (printf "%s.%s.postgresql.listeners.%s" $key $id $kind) $port }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- range $index, $port := .Values.gateway.postgresService.extraPorts }}
+  {{- $_ := set $ports (printf "gateway.postgresService.extraPorts[%d]" $index) $port }}
+{{- end }}
+{{- toYaml $ports }}
+{{- end }}
+
+{{/* An environment variable from a Secret. Takes a list: variable, Secret, key. */}}
+{{- define "holdfast.secretEnv" -}}
+- name: {{ index . 0 }}
+  valueFrom:
+    secretKeyRef: {name: {{ index . 1 | quote }}, key: {{ index . 2 | quote }}}
+{{- end }}
+
+{{/* The accepted tokens. Only their hashes reach the pod. */}}
+{{- define "holdfast.tokenEnv" -}}
+{{- range list "admin" "read" "service" "agent" }}
+{{ include "holdfast.secretEnv" (list (print (upper .) "_TOKEN_SHA256") (include "holdfast.authSecret" $) (print . "-token-sha256")) }}
+{{- end }}
+{{- end }}
+
+{{- define "holdfast.tokenConfig" -}}
+tokens:
+  - {name: admin, sha256: "${ADMIN_TOKEN_SHA256}", scopes: [admin]}
+  - {name: read, sha256: "${READ_TOKEN_SHA256}", scopes: [read]}
+  - {name: service, sha256: "${SERVICE_TOKEN_SHA256}", scopes: [service]}
+  - {name: agent, sha256: "${AGENT_TOKEN_SHA256}", scopes: [operate]}
+{{- end }}
+
+{{/* A ConfigMap with `config` as application.yaml. */}}
+{{- define "holdfast.configMap" -}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "holdfast.metadata" . | nindent 2 }}
+data:
+  application.yaml: |
+    {{- toYaml .config | nindent 4 }}
+{{- end }}
+
+{{/* The claim template of a StatefulSet, from `values.storage`. */}}
+{{- define "holdfast.claim" -}}
+- metadata:
+    name: data
+  spec:
+    accessModes: [ReadWriteOnce]
+    {{- with .values.storage.className }}
+    storageClassName: {{ quote . }}
+    {{- end }}
+    resources:
+      requests:
+        storage: {{ .values.storage.size | quote }}
+{{- end }}
+
+{{- define "holdfast.disruptionBudget" -}}
+{{- if .root.Values.podDisruptionBudget.enabled }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  {{- include "holdfast.metadata" . | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      {{- include "holdfast.selector" . | nindent 6 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,92 @@
+{{/*
+The metadata and spec of a single-container pod that satisfies the restricted Pod Security profile. Takes:
+  values    the component's values: `pod`, `resources` and `image`, all optional
+  image     the image's name below image.registry
+  config    optional: the content of the component's ConfigMap, which is then mounted
+  template  the name of a template that renders the component's own `container`, `volumes` and `spec`
+*/}}
+{{- define "holdfast.pod" -}}
+{{- $image := .root.Values.image }}
+{{- $pod := mustMergeOverwrite (deepCopy .root.Values.pod) (.values.pod | default dict) }}
+{{- $own := include .template . | fromYaml }}
+{{- with $own.Error }}{{ fail . }}{{ end -}}
+metadata:
+  labels:
+    {{- merge (include "holdfast.selector" . | fromYaml) $pod.labels | toYaml | nindent 4 }}
+  {{- $annotations := $pod.annotations }}
+  {{- with .config }}
+    {{- $annotations = merge (dict "checksum/config" (toYaml . | sha256sum)) $annotations }}
+  {{- end }}
+  annotations:
+    {{- toYaml $annotations | nindent 4 }}
+spec:
+  {{- /* Service links become environment variables, which Spring Boot would bind to holdfast.* settings. */}}
+  enableServiceLinks: false
+  automountServiceAccountToken: {{ hasKey $own.spec "serviceAccountName" }}
+  {{- toYaml $own.spec | nindent 2 }}
+  {{- range $key, $value := pick $pod "securityContext" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+  {{- if $value }}
+  {{- dict $key $value | toYaml | nindent 2 }}
+  {{- end }}
+  {{- end }}
+  {{- with $image.pullSecrets }}
+  imagePullSecrets:
+    {{- range . }}
+    - name: {{ quote . }}
+    {{- end }}
+  {{- end }}
+  topologySpreadConstraints:
+    {{- range $key, $policy := $pod.topologySpread }}
+    - topologyKey: {{ $key }}
+      whenUnsatisfiable: {{ $policy }}
+      maxSkew: 1
+      {{- /* Spreads the new pods of a rolling Deployment among themselves. Other pods lack this label. */}}
+      matchLabelKeys: [pod-template-hash]
+      labelSelector:
+        matchLabels:
+          {{- include "holdfast.selector" $ | nindent 10 }}
+    {{- end }}
+  containers:
+    - image: {{ .values.image | default (printf "%s/%s:%s" $image.registry .image ($image.tag | default .root.Chart.AppVersion)) | quote }}
+      imagePullPolicy: {{ $image.pullPolicy }}
+      terminationMessagePolicy: FallbackToLogsOnError
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities: {drop: [ALL]}
+      {{- merge (omit $own.container "env" "volumeMounts") (pick .values "resources") | toYaml | nindent 6 }}
+      {{- with concat ($own.container.env | default list) $pod.env }}
+      env:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      volumeMounts:
+        - {name: tmp, mountPath: /tmp}
+        {{- if .config }}
+        - {name: config, mountPath: /opt/holdfast/config, readOnly: true}
+        {{- end }}
+        {{- concat $own.container.volumeMounts $pod.volumeMounts | toYaml | nindent 8 }}
+  volumes:
+    - {name: tmp, emptyDir: {}}
+    {{- if .config }}
+    - {name: config, configMap: {name: {{ include "holdfast.name" . }}}}
+    {{- end }}
+    {{- concat $own.volumes $pod.volumes | toYaml | nindent 4 }}
+{{- end }}
+
+{{/* Probes of the port named http. Takes the readiness path. */}}
+{{- define "holdfast.probes" -}}
+startupProbe:
+  httpGet: {path: /actuator/health/liveness, port: http}
+  periodSeconds: 2
+  timeoutSeconds: 5
+  failureThreshold: 150
+livenessProbe:
+  httpGet: {path: /actuator/health/liveness, port: http}
+  periodSeconds: 10
+  timeoutSeconds: 5
+  failureThreshold: 6
+readinessProbe:
+  httpGet: {path: {{ . }}, port: http}
+  periodSeconds: 3
+  timeoutSeconds: 3
+{{- end }}

@@ -1,0 +1,70 @@
+{{- /*
+Applies the declared regions and clusters through the API. The Job is not a hook: Helm runs post-install hooks after
+--wait, and PostgreSQL pods are not ready until their cluster is declared.
+*/}}
+
+{{- define "holdfast.declare.pod" -}}
+spec:
+  restartPolicy: Never
+container:
+  name: declare
+  command: [holdfast-declare, "{{ include "holdfast.controlUrl" .root }}", /etc/holdfast/secrets/admin-token, /declarations]
+  resources:
+    requests: {cpu: 10m, memory: 16Mi}
+    limits: {memory: 64Mi}
+  volumeMounts:
+    - {name: declarations, mountPath: /declarations, readOnly: true}
+    - {name: secrets, mountPath: /etc/holdfast/secrets, readOnly: true}
+volumes:
+  - {name: declarations, configMap: {name: {{ include "holdfast.name" . }}-{{ .suffix }}}}
+  - name: secrets
+    secret:
+      secretName: {{ include "holdfast.authSecret" .root | quote }}
+      items: [{key: admin-token, path: admin-token}]
+{{- end }}
+
+{{- $clusters := deepCopy .Values.clusters }}
+{{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
+  {{- $nodes := list }}
+  {{- range $ordinal := until (int $values.replicas) }}
+    {{- $host := printf "%s-pg-%s-%d.%s.svc" (include "holdfast.fullname" $) $id $ordinal $.Release.Namespace }}
+    {{- $node := dict "id" (printf "%s-%d" $id $ordinal) "address" (print $host ":5432") "agent" (print $host ":9401") }}
+    {{- if lt $ordinal (len $values.nodes) }}
+      {{- $node = merge (index $values.nodes $ordinal) $node }}
+    {{- end }}
+    {{- $nodes = append $nodes (merge $node (pick $values "region" "zone")) }}
+  {{- end }}
+  {{- $cluster := dict "postgresql" $values.postgresql "nodes" $nodes }}
+  {{- with $values.check }}
+    {{- $_ := set $cluster "check" (merge . (dict "type" "POSTGRESQL")) }}
+  {{- end }}
+  {{- $_ := set $clusters $id $cluster }}
+{{- end }}
+
+{{- /* A Job is immutable, so each change needs a new name. Tools that only render the chart always see revision 1. */}}
+{{- $suffix := list .Release.Revision .Chart.Version .Chart.AppVersion .Values | toJson | sha256sum | trunc 8 }}
+{{- $job := dict "root" . "component" "declare" "suffix" $suffix "values" dict "image" "node-agent" "template" "holdfast.declare.pod" }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "holdfast.metadata" $job | nindent 2 }}
+data:
+  {{- range $kind, $resources := dict "regions" .Values.regions "clusters" $clusters }}
+  {{- range $id, $declaration := $resources }}
+  {{ $kind }}.{{ $id }}.yaml: |
+    {{- toYaml $declaration | nindent 4 }}
+  {{- end }}
+  {{- end }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "holdfast.metadata" $job | nindent 2 }}
+spec:
+  podFailurePolicy:
+    rules:
+      {{- /* The API rejected a declaration, and would do so again. */}}
+      - action: FailJob
+        onExitCodes: {operator: In, values: [2]}
+  template:
+    {{- include "holdfast.pod" $job | nindent 4 }}

@@ -1,0 +1,66 @@
+{{- /* Opens a policy for a component, and admits the components in `from` to `ports`. The caller can append rules. */}}
+{{- define "holdfast.networkPolicy" }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "holdfast.metadata" . | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "holdfast.selector" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        {{- range .ports }}
+        - port: {{ . }}
+        {{- end }}
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "holdfast.selector" (pick . "root") | nindent 14 }}
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: In, values: {{ toJson .from }}}
+    {{- if and (has "http" .ports) .root.Values.networkPolicy.metricsFrom }}
+    - ports: [{port: http}]
+      from: {{ toJson .root.Values.networkPolicy.metricsFrom }}
+    {{- end }}
+{{- end }}
+
+{{- $policy := .Values.networkPolicy }}
+{{- if $policy.enabled }}
+{{- $services := list "gateway" "health" "failover" "region" }}
+{{- $apiClients := concat $services (list "declare" "test") }}
+
+{{- range without $services "gateway" }}
+  {{- include "holdfast.networkPolicy" (dict "root" $ "component" . "from" $services "ports" (list "http")) }}
+{{- end }}
+{{- if not .Values.store.external.url }}
+  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" $services "ports" (list "postgres")) }}
+{{- end }}
+{{- range $id, $_ := .Values.postgresClusters }}
+  {{- $component := print "pg-" $id }}
+  {{- $apiClients = append $apiClients $component }}
+  {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres")) }}
+{{- end }}
+
+{{- include "holdfast.networkPolicy" (dict "root" . "component" "gateway" "from" $apiClients "ports" (list "http")) }}
+    - ports: [{port: traffic}]
+    {{- with $policy.controlFrom }}
+    - ports: [{port: http}]
+      from: {{ toJson . }}
+    {{- end }}
+    {{- with include "holdfast.listeners" . | fromYaml }}
+    - ports:
+        {{- range . }}
+        - port: {{ . }}
+        {{- end }}
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "holdfast.selector" (dict "root" $ "component" "test") | nindent 14 }}
+        {{- range $policy.postgresFrom }}
+        - {{ toJson . }}
+        {{- end }}
+    {{- end }}
+{{- end }}

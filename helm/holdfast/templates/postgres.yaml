@@ -1,0 +1,96 @@
+{{- /* Managed PostgreSQL clusters. declarations.yaml declares them to Holdfast. */}}
+
+{{- define "holdfast.postgres.config" -}}
+holdfast:
+  access:
+    {{- include "holdfast.tokenConfig" . | nindent 4 }}
+  agent:
+    cluster: {{ quote .id }}
+    node: {{ .id }}-${POD_INDEX}
+    shutdown-switchover:
+      url: {{ include "holdfast.controlUrl" .root }}
+      token: ${AGENT_TOKEN}
+      timeout: {{ .values.switchoverTimeoutSeconds }}s
+    postgres:
+      {{- /* Pods on different Kubernetes nodes are in different subnets, so the default, samenet, does not match. */}}
+      replication-networks: [all]
+      hba: {{ toJson .values.hba }}
+{{- end }}
+
+{{- define "holdfast.postgres.pod" -}}
+spec:
+  terminationGracePeriodSeconds: {{ add .values.switchoverTimeoutSeconds 45 }}
+container:
+  name: postgres
+  ports:
+    - {name: postgres, containerPort: 5432}
+    - {name: http, containerPort: 9401}
+  {{- /* Ready means a writable primary or a streaming standby. That paces rolling updates and evictions. */}}
+  {{- include "holdfast.probes" "/readiness" | nindent 2 }}
+  env:
+    - name: POD_INDEX
+      valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
+    {{- include "holdfast.tokenEnv" .root | nindent 4 }}
+    {{- include "holdfast.secretEnv" (list "AGENT_TOKEN" (include "holdfast.authSecret" .root) "agent-token") | nindent 4 }}
+    {{- include "holdfast.secretEnv" (list "HOLDFAST_AGENT_POSTGRES_PASSWORD" .values.secret "postgres-password") | nindent 4 }}
+  volumeMounts:
+    - {name: data, mountPath: /var/lib/holdfast}
+    - {name: shared-memory, mountPath: /dev/shm}
+volumes:
+  {{- /* Parallel queries need more than the 64 MiB that a container gets by default. */}}
+  - {name: shared-memory, emptyDir: {medium: Memory}}
+{{- end }}
+
+{{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
+{{- $cluster := dict "root" $ "component" (print "pg-" $id) "id" $id "values" $values }}
+{{- $config := mustMergeOverwrite (include "holdfast.postgres.config" $cluster | fromYaml) $values.config }}
+{{- $_ := merge $cluster (dict "config" $config "image" "node-agent" "template" "holdfast.postgres.pod") }}
+{{- $name := include "holdfast.name" $cluster }}
+---
+{{ include "holdfast.configMap" $cluster }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  {{- include "holdfast.metadata" $cluster | nindent 2 }}
+spec:
+  replicas: {{ $values.replicas }}
+  serviceName: {{ $name }}
+  {{- /* No pod is ready until all agents respond and the first primary is chosen. Updates still go one pod at a time. */}}
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      {{- include "holdfast.selector" $cluster | nindent 6 }}
+  template:
+    {{- include "holdfast.pod" $cluster | nindent 4 }}
+  volumeClaimTemplates:
+    {{- include "holdfast.claim" $cluster | nindent 4 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "holdfast.metadata" $cluster | nindent 2 }}
+    holdfast.dev/metrics: "true"
+spec:
+  clusterIP: None
+  selector:
+    {{- include "holdfast.selector" $cluster | nindent 4 }}
+  ports:
+    - {name: http, port: 9401}
+{{- /* One Service per pod gives each node an address that outlives the pod, so no DNS cache can be stale (ADR 38). */}}
+{{- range until (int $values.replicas) }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "holdfast.metadata" (dict "root" $ "component" $cluster.component "suffix" (toString .)) | nindent 2 }}
+spec:
+  publishNotReadyAddresses: true
+  selector:
+    statefulset.kubernetes.io/pod-name: {{ $name }}-{{ . }}
+  ports:
+    - {name: postgres, port: 5432}
+    - {name: http, port: 9401}
+{{- end }}
+{{- include "holdfast.disruptionBudget" $cluster }}
+{{- end }}

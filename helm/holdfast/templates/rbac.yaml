@@ -1,0 +1,63 @@
+{{- /* Binds a Role to the service accounts in `accounts`, and opens that Role. The caller appends its rules. */}}
+{{- define "holdfast.role" }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  {{- include "holdfast.metadata" . | nindent 2 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "holdfast.name" . }}}
+subjects:
+  {{- range .accounts }}
+  - kind: ServiceAccount
+    name: {{ include "holdfast.fullname" $.root }}-{{ . }}
+    namespace: {{ quote $.root.Release.Namespace }}
+  {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  {{- include "holdfast.metadata" . | nindent 2 }}
+{{- end }}
+
+{{- $kubernetes := .Values.kubernetes }}
+{{- $accounts := list "gateway" "failover" "region" }}
+{{- include "holdfast.role" (dict "root" . "component" "discovery" "accounts" $accounts) }}
+rules:
+  - {apiGroups: [""], resources: [services, endpoints], verbs: [get, list, watch]}
+
+{{- if $kubernetes.configMapImport }}
+{{- $accounts = append $accounts "health" }}
+{{- include "holdfast.role" (dict "root" . "component" "config-import" "accounts" $accounts) }}
+rules:
+  - {apiGroups: [""], resources: [configmaps], verbs: [get, list]}
+{{- end }}
+
+{{- if $kubernetes.region }}
+{{- include "holdfast.role" (dict "root" . "component" "applications" "accounts" (list "region") "namespace" $kubernetes.namespace) }}
+rules:
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
+  {{- if $kubernetes.deployments }}
+  {{- $verbs := "[get, list, create, patch, delete]" }}
+  - {apiGroups: [""], resources: [pods], verbs: [list, patch]}
+  - {apiGroups: [""], resources: [services], verbs: {{ $verbs }}}
+  - {apiGroups: [apps], resources: [deployments], verbs: {{ $verbs }}}
+  - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: {{ $verbs }}}
+  - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: {{ $verbs }}}
+  - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: {{ $verbs }}}
+  {{- end }}
+{{- end }}
+
+{{- if $kubernetes.publication }}
+{{- include "holdfast.role" (dict "root" . "component" "publication" "accounts" (list "failover") "namespace" $kubernetes.namespace) }}
+rules:
+  - {apiGroups: [""], resources: [services], verbs: [get, list, create, update, delete]}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, create, update, delete]}
+{{- end }}
+
+{{- range $accounts }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "holdfast.metadata" (dict "root" $ "component" .) | nindent 2 }}
+{{- end }}

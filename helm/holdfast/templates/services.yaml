@@ -1,0 +1,133 @@
+{{- /* The four Holdfast services. */}}
+
+{{- define "holdfast.service.config" -}}
+{{- $values := .root.Values }}
+{{- $fullname := include "holdfast.fullname" .root }}
+{{- $namespace := .root.Release.Namespace }}
+holdfast:
+  access:
+    {{- include "holdfast.tokenConfig" . | nindent 4 }}
+      {{- range $values.auth.tokens }}
+      - {{ toJson . }}
+      {{- end }}
+  {{- if eq .component "health" }}
+  health:
+    observer:
+      id: ${POD_NAME}
+      location: ${NODE_NAME}
+      declared: {{ .values.replicas }}
+  {{- else }}
+  discovery:
+    type: kubernetes
+    namespace: {{ quote $namespace }}
+  services:
+    {{- range $service, $port := include "holdfast.ports" . | fromYaml }}
+    {{ replace "gateway" "gateways" $service }}: http://{{ $fullname }}-{{ $service }}-pods.{{ $namespace }}.svc:{{ $port }}
+    {{- end }}
+  {{- end }}
+  {{- if and (eq .component "region") $values.kubernetes.region }}
+  region:
+    kubernetes:
+      regions:
+        {{ quote $values.kubernetes.region }}:
+          namespace: {{ $values.kubernetes.namespace | default $namespace | quote }}
+  {{- end }}
+{{- end }}
+
+{{- define "holdfast.service.pod" -}}
+{{- $values := .root.Values }}
+{{- $auth := include "holdfast.authSecret" .root }}
+{{- $delay := .values | dig "shutdownDelaySeconds" 3 | int }}
+spec:
+  terminationGracePeriodSeconds: {{ add $delay 45 }}
+  {{- if or (ne .component "health") $values.kubernetes.configMapImport }}
+  serviceAccountName: {{ include "holdfast.name" . }}
+  {{- end }}
+container:
+  name: {{ .component }}
+  ports:
+    - {name: http, containerPort: {{ .port }}}
+    {{- if eq .component "gateway" }}
+    - {name: traffic, containerPort: 8080}
+    {{- end }}
+  {{- include "holdfast.probes" "/actuator/health/readiness" | nindent 2 }}
+  lifecycle:
+    preStop:
+      sleep: {seconds: {{ $delay }}}
+  env:
+    {{- include "holdfast.tokenEnv" .root | nindent 4 }}
+    {{- if eq .component "health" }}
+    - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+    - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+    {{- else }}
+    {{- include "holdfast.secretEnv" (list "HOLDFAST_ACCESS_SERVICETOKEN" $auth "service-token") | nindent 4 }}
+    {{- end }}
+    {{- $store := $values.store.external }}
+    {{- if $store.url }}
+    - {name: HOLDFAST_STORE_URL, value: {{ quote $store.url }}}
+    - {name: HOLDFAST_STORE_USERNAME, value: {{ quote $store.username }}}
+    {{- include "holdfast.secretEnv" (list "HOLDFAST_STORE_PASSWORD" $store.existingSecret $store.passwordKey) | nindent 4 }}
+    {{- else }}
+    - name: HOLDFAST_STORE_URL
+      value: jdbc:postgresql://{{ include "holdfast.fullname" .root }}-store:5432/holdfast
+    {{- include "holdfast.secretEnv" (list "HOLDFAST_STORE_PASSWORD" $auth "store-password") | nindent 4 }}
+    {{- end }}
+    {{- with $values.kubernetes.configMapImport }}
+    - {name: SPRING_CONFIG_IMPORT, value: "kubernetes:"}
+    - {name: SPRING_CLOUD_KUBERNETES_CONFIG_ENABLED, value: "true"}
+    - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAME, value: {{ quote . }}}
+    - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAMESPACE, value: {{ quote $.root.Release.Namespace }}}
+    {{- end }}
+  volumeMounts:
+    - {name: data, mountPath: /var/lib/holdfast}
+volumes:
+  - {name: data, emptyDir: {}}
+{{- end }}
+
+{{- range $component, $port := include "holdfast.ports" . | fromYaml }}
+{{- $values := get $.Values $component }}
+{{- $service := dict "root" $ "component" $component "values" $values "port" $port }}
+{{- $config := mustMergeOverwrite (include "holdfast.service.config" $service | fromYaml) $values.config }}
+{{- $_ := merge $service (dict "config" $config "image" (print $component "-service") "template" "holdfast.service.pod") }}
+---
+{{ include "holdfast.configMap" $service }}
+---
+apiVersion: apps/v1
+{{- /* An observer needs the same ID after each restart. */}}
+kind: {{ eq $component "health" | ternary "StatefulSet" "Deployment" }}
+metadata:
+  {{- include "holdfast.metadata" $service | nindent 2 }}
+spec:
+  {{- if not (dig "autoscaling" "enabled" false $values) }}
+  replicas: {{ $values.replicas }}
+  {{- end }}
+  {{- if eq $component "health" }}
+  serviceName: {{ include "holdfast.name" $service }}-pods
+  podManagementPolicy: Parallel
+  {{- else }}
+  strategy:
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+  {{- end }}
+  selector:
+    matchLabels:
+      {{- include "holdfast.selector" $service | nindent 6 }}
+  template:
+    {{- include "holdfast.pod" $service | nindent 4 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "holdfast.metadata" (dict "root" $ "component" $component "suffix" "pods") | nindent 2 }}
+    holdfast.dev/metrics: "true"
+spec:
+  clusterIP: None
+  {{- if eq $component "gateway" }}
+  {{- /* A drain must also wait for a terminating gateway, which can still have in-flight requests. */}}
+  publishNotReadyAddresses: true
+  {{- end }}
+  selector:
+    {{- include "holdfast.selector" $service | nindent 4 }}
+  ports:
+    - {name: http, port: {{ $port }}}
+{{- include "holdfast.disruptionBudget" $service }}
+{{- end }}

@@ -1,0 +1,53 @@
+{{- define "holdfast.store.pod" -}}
+spec:
+  terminationGracePeriodSeconds: 60
+container:
+  name: postgres
+  args: [store, /etc/holdfast/secrets/store-password]
+  ports:
+    - {name: postgres, containerPort: 5432}
+  {{- /* No liveness probe: restarting a server during crash recovery only makes the recovery start over. */}}
+  readinessProbe:
+    exec: {command: [pg_isready]}
+    periodSeconds: 3
+    timeoutSeconds: 5
+  volumeMounts:
+    - {name: data, mountPath: /var/lib/holdfast}
+    - {name: secrets, mountPath: /etc/holdfast/secrets, readOnly: true}
+volumes:
+  - name: secrets
+    secret:
+      secretName: {{ include "holdfast.authSecret" .root | quote }}
+      items: [{key: store-password, path: store-password}]
+{{- end }}
+
+{{- if not .Values.store.external.url }}
+{{- $store := dict "root" . "component" "store" "values" .Values.store "image" "node-agent" "template" "holdfast.store.pod" }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  {{- include "holdfast.metadata" $store | nindent 2 }}
+spec:
+  replicas: 1
+  serviceName: {{ include "holdfast.name" $store }}
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      {{- include "holdfast.selector" $store | nindent 6 }}
+  template:
+    {{- include "holdfast.pod" $store | nindent 4 }}
+  volumeClaimTemplates:
+    {{- include "holdfast.claim" $store | nindent 4 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "holdfast.metadata" $store | nindent 2 }}
+spec:
+  {{- /* There is no other server to prefer, and readiness cannot be updated while the API server is down. */}}
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "holdfast.selector" $store | nindent 4 }}
+  ports:
+    - {name: postgres, port: 5432}
+{{- end }}

@@ -1,0 +1,58 @@
+{{- define "holdfast.test.pod" -}}
+{{- $clusters := include "holdfast.postgresClusters" .root | fromYaml }}
+spec:
+  restartPolicy: Never
+  activeDeadlineSeconds: 300
+container:
+  name: test
+  command:
+    - bash
+    - -ec
+    - |
+      get() {
+        curl -fsS -o /tmp/response --max-time 10 --retry 10 --retry-delay 2 --retry-all-errors \
+          -H "Authorization: Bearer $(</secrets/read-token)" "{{ include "holdfast.controlUrl" .root }}/api/v1/$1"
+        echo "ok: GET /api/v1/$1"
+      }
+      get regions
+      get observers
+      get operations
+      {{- range $id, $_ := .root.Values.regions }}
+      get regions/{{ $id }}
+      {{- end }}
+      {{- range $id, $_ := .root.Values.clusters }}
+      get clusters/{{ $id }}
+      {{- end }}
+      {{- range $id, $cluster := $clusters }}
+      get clusters/{{ $id }}/primary
+      # The commit writes WAL and waits for the synchronous standbys, but leaves no object behind.
+      PGPASSWORD=$(</secrets/pg-{{ $id }}) psql -qX -h {{ include "holdfast.fullname" $.root }}-postgres \
+        -p {{ $cluster.postgresql.listeners.readWrite }} -c 'CREATE TEMPORARY TABLE helm_test () ON COMMIT DROP'
+      echo "ok: committed to {{ $id }} through the gateway"
+      {{- end }}
+  resources:
+    requests: {cpu: 10m, memory: 16Mi}
+    limits: {memory: 64Mi}
+  volumeMounts:
+    - {name: secrets, mountPath: /secrets, readOnly: true}
+volumes:
+  - name: secrets
+    projected:
+      sources:
+        - secret:
+            name: {{ include "holdfast.authSecret" .root | quote }}
+            items: [{key: read-token, path: read-token}]
+        {{- range $id, $cluster := $clusters }}
+        - secret:
+            name: {{ quote $cluster.secret }}
+            items: [{key: postgres-password, path: pg-{{ $id }}}]
+        {{- end }}
+{{- end }}
+
+{{- $test := dict "root" . "component" "test" "values" dict "image" "node-agent" "template" "holdfast.test.pod" }}
+{{- $pod := include "holdfast.pod" $test | fromYaml }}
+{{- $_ := merge $pod.metadata (include "holdfast.metadata" $test | fromYaml) }}
+{{- $_ := set $pod.metadata.annotations "helm.sh/hook" "test" }}
+apiVersion: v1
+kind: Pod
+{{ toYaml $pod }}

@@ -1,0 +1,98 @@
+{{- /* Rules that involve several values, which values.schema.json cannot express. Renders nothing. */}}
+
+{{- /* Takes a list: the chart's context, a key in the values, and a dict with `region` and `zone`. */}}
+{{- define "holdfast.validateLocality" }}
+  {{- $regions := (index . 0).Values.regions }}
+  {{- $key := index . 1 }}
+  {{- $node := index . 2 }}
+  {{- if not (hasKey $regions $node.region) }}
+    {{- fail (printf "%s.region must be one of the keys of regions, %v (got %q)" $key (keys $regions | sortAlpha) $node.region) }}
+  {{- end }}
+  {{- $zones := (get $regions $node.region).zones }}
+  {{- if not (has $node.zone $zones) }}
+    {{- fail (printf "%s.zone must be one of regions.%s.zones, %v (got %q)" $key $node.region $zones $node.zone) }}
+  {{- end }}
+{{- end }}
+
+{{- $_ := required "image.registry is required: set it to where deploy/build-images pushed the images" .Values.image.registry }}
+{{- $fullname := include "holdfast.fullname" . }}
+{{- if not (regexMatch "^[a-z][-a-z0-9]{0,39}$" $fullname) }}
+  {{- fail (printf "the name prefix must be a DNS label of at most 40 characters that starts with a letter (got %q); set fullnameOverride" $fullname) }}
+{{- end }}
+{{- if eq (mod .Values.health.replicas 2) 0 }}
+  {{- fail (printf "health.replicas must be odd, so that observers can form a majority (got %v)" .Values.health.replicas) }}
+{{- end }}
+{{- with .Values.gateway.autoscaling }}
+  {{- if gt (int .minReplicas) (int .maxReplicas) }}
+    {{- fail (printf "gateway.autoscaling.minReplicas must not exceed maxReplicas (got %v, %v)" .minReplicas .maxReplicas) }}
+  {{- end }}
+{{- end }}
+{{- if ne (empty .Values.store.external.url) (empty .Values.store.external.existingSecret) }}
+  {{- fail "store.external.url and store.external.existingSecret must be set together" }}
+{{- end }}
+{{- range $name, $ingress := .Values.ingress }}
+  {{- if and $ingress.enabled (not $ingress.hosts) }}
+    {{- fail (printf "ingress.%s.hosts must list at least one host when the Ingress is enabled" $name) }}
+  {{- end }}
+{{- end }}
+{{- with .Values.kubernetes }}
+  {{- if and (or .region .deployments) (not (hasKey $.Values.regions .region)) }}
+    {{- fail (printf "kubernetes.region must be one of the keys of regions, %v (got %q)" (keys $.Values.regions | sortAlpha) .region) }}
+  {{- end }}
+{{- end }}
+
+{{- $tokens := list "admin" "read" "service" "agent" }}
+{{- range $index, $token := .Values.auth.tokens }}
+  {{- if has $token.name $tokens }}
+    {{- fail (printf "auth.tokens[%d].name must differ from %v (got %q)" $index $tokens $token.name) }}
+  {{- end }}
+  {{- $tokens = append $tokens $token.name }}
+{{- end }}
+
+{{- $ports := dict "8080" "the gateway's traffic port" "9000" "the gateway's control port" }}
+{{- range $key, $port := include "holdfast.listeners" . | fromYaml }}
+  {{- if or (lt (int $port) 1024) (gt (int $port) 65535) }}
+    {{- fail (printf "%s must be an unprivileged port, 1024 to 65535 (got %v)" $key $port) }}
+  {{- end }}
+  {{- with get $ports (toString $port) }}
+    {{- fail (printf "%s must differ from %s (got %v)" $key . $port) }}
+  {{- end }}
+  {{- $_ := set $ports (toString $port) $key }}
+{{- end }}
+
+{{- range $id, $cluster := .Values.clusters }}
+  {{- range $index, $node := $cluster.nodes }}
+    {{- include "holdfast.validateLocality" (list $ (printf "clusters.%s.nodes[%d]" $id $index) $node) }}
+  {{- end }}
+{{- end }}
+
+{{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
+  {{- $key := print "postgresClusters." $id }}
+  {{- if hasKey $.Values.clusters $id }}
+    {{- fail (printf "%s has the same ID as clusters.%s; rename one of them" $key $id) }}
+  {{- end }}
+  {{- $stem := regexReplaceAll "-[0-9]+$" $id "" }}
+  {{- if and (ne $stem $id) (hasKey $.Values.postgresClusters $stem) }}
+    {{- fail (printf "%s has the name of a node of postgresClusters.%s; choose another ID" $key $stem) }}
+  {{- end }}
+  {{- /* Kubernetes appends 11 characters to a StatefulSet's name for a label value of at most 63. */}}
+  {{- if gt (len (printf "%s-pg-%s" $fullname $id)) 52 }}
+    {{- fail (printf "%s: the name %s-pg-%s exceeds 52 characters; shorten the ID or set fullnameOverride" $key $fullname $id) }}
+  {{- end }}
+  {{- if not (dig "listeners" "readWrite" 0 $cluster.postgresql) }}
+    {{- fail (printf "%s.postgresql.listeners.readWrite is required: set it to the port that clients use, such as 5432" $key) }}
+  {{- end }}
+  {{- $standbys := dig "failover" "synchronousStandbys" 1 $cluster.postgresql }}
+  {{- if le (int $cluster.replicas) (int $standbys) }}
+    {{- fail (printf "%s.replicas must exceed postgresql.failover.synchronousStandbys (got %v, %v)" $key $cluster.replicas $standbys) }}
+  {{- end }}
+  {{- if gt (len $cluster.nodes) (int $cluster.replicas) }}
+    {{- fail (printf "%s.nodes must not have more entries than replicas (got %d, %v)" $key (len $cluster.nodes) $cluster.replicas) }}
+  {{- end }}
+  {{- if lt (len $cluster.nodes) (int $cluster.replicas) }}
+    {{- include "holdfast.validateLocality" (list $ $key $cluster) }}
+  {{- end }}
+  {{- range $index, $node := $cluster.nodes }}
+    {{- include "holdfast.validateLocality" (list $ (printf "%s.nodes[%d]" $key $index) (merge $node (pick $cluster "region" "zone"))) }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,57 @@
+# A redundant installation across three zones, with an external store. Copy this file and replace the example values.
+# Create the three Secrets first, as docs/install/kubernetes.md describes.
+image:
+  registry: registry.example.com/holdfast
+
+auth:
+  existingSecret: holdfast-tokens
+
+store:
+  external:
+    url: jdbc:postgresql://store.example.com:5432/holdfast?sslmode=require
+    existingSecret: holdfast-store
+
+gateway:
+  autoscaling: {enabled: true, minReplicas: 3}
+  service: {type: LoadBalancer}
+  resources:
+    requests: {cpu: "1", memory: 1Gi}
+health:
+  replicas: 3
+failover:
+  replicas: 2
+region:
+  replicas: 2
+
+postgresClusters:
+  orders:
+    existingSecret: orders-superuser
+    postgresql:
+      listeners: {readWrite: 5432, readOnly: 5433}
+      parameters: {shared_buffers: 2GB}
+    storage: {size: 100Gi}
+    resources:
+      requests: {cpu: "2", memory: 8Gi}
+      limits: {memory: 8Gi}
+
+pod:
+  topologySpread:
+    topology.kubernetes.io/zone: DoNotSchedule
+
+ingress:
+  control:
+    enabled: true
+    hosts: [holdfast.example.com]
+    tlsSecret: holdfast-tls
+
+networkPolicy:
+  enabled: true
+  controlFrom:
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress}}
+  postgresFrom:
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
+  metricsFrom:
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
+
+serviceMonitor:
+  enabled: true

@@ -1,0 +1,196 @@
+# The defaults run one replica of each service and a bundled store. values-production.yaml adds redundancy.
+
+image:
+  # Required. Where deploy/build-images pushed the images, such as registry.example.com/holdfast.
+  registry: ""
+  # Defaults to the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of image pull Secrets.
+  pullSecrets: []
+
+# Prefix of all resource names. Defaults to RELEASE-holdfast, or RELEASE if that contains "holdfast".
+fullnameOverride: ""
+
+auth:
+  # A Secret with the files that deploy/generate-secrets writes. If empty, the chart generates one and keeps it.
+  existingSecret: ""
+  # More API tokens, each as {name, sha256, scopes}.
+  tokens: []
+
+# Regions by ID, each as the body of PUT /api/v1/regions/{id}. Set `default: null` to omit this one.
+regions:
+  default:
+    zones: [default]
+
+# Clusters by ID, each as the body of PUT /api/v1/clusters/{id}.
+clusters: {}
+
+# PostgreSQL clusters that the chart runs, by ID. Each entry is merged over postgresDefaults and must have a listener:
+#   orders:
+#     postgresql:
+#       listeners: {readWrite: 5432, readOnly: 5433}
+postgresClusters: {}
+
+postgresDefaults:
+  replicas: 3
+  # Where the nodes are declared to be. Scheduling is controlled by `pod`.
+  region: default
+  zone: default
+  # A complete image reference. Defaults to the node-agent image; set it to pin a PostgreSQL major version.
+  image: ""
+  # A Secret with the superuser's password under `postgres-password`. If empty, the chart generates one and keeps it.
+  existingSecret: ""
+  # The cluster's `postgresql` declaration: listeners, failover and parameters.
+  postgresql: {}
+  # The cluster's health check. Empty for the default check.
+  check: {}
+  # Overrides by pod ordinal, each with any of zone, priority, nofailover and weight.
+  nodes: []
+  # pg_hba.conf records for clients. PostgreSQL sees the address of a gateway pod.
+  hba:
+    - host all all all scram-sha-256
+  # How long a terminating primary waits for its switchover.
+  switchoverTimeoutSeconds: 60
+  # Allow for a second copy of the data: a rewind or clone keeps the previous data directory for a day.
+  storage: {size: 10Gi, className: ""}
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 2Gi}
+  config: {}
+  pod: {}
+
+# The PostgreSQL database that holds Holdfast's own state.
+store:
+  external:
+    # A JDBC URL. If set, the bundled store is not installed.
+    url: ""
+    username: holdfast
+    # A Secret with that user's password. Required with `url`.
+    existingSecret: ""
+    passwordKey: password
+  # The remaining keys configure the bundled store, which is a single server.
+  # A complete image reference. Defaults to the node-agent image.
+  image: ""
+  storage: {size: 5Gi, className: ""}
+  resources:
+    requests: {cpu: 100m, memory: 256Mi}
+    limits: {memory: 1Gi}
+  pod: {}
+
+# Each component takes `config`, which becomes its application.yaml (see docs/configuration.md), and `pod`, which is
+# merged over the top-level `pod`.
+
+# gateway-service: HTTP and PostgreSQL traffic, the API, Swagger UI and the console.
+gateway:
+  replicas: 1
+  resources:
+    requests: {cpu: 200m, memory: 512Mi}
+    limits: {memory: 1Gi}
+  config: {}
+  pod: {}
+  # HTTP traffic.
+  service: {type: ClusterIP, port: 80, annotations: {}}
+  # The API, Swagger UI and the console. Keep it private.
+  controlService: {type: ClusterIP, port: 9000, annotations: {}}
+  # The listeners of all PostgreSQL clusters. `extraPorts` adds those of clusters that you declare through the API.
+  postgresService: {type: ClusterIP, extraPorts: [], annotations: {}}
+  # How long a terminating gateway keeps serving while load balancers remove it.
+  shutdownDelaySeconds: 10
+  # Needs the metrics API. Replaces `replicas`.
+  autoscaling:
+    enabled: false
+    minReplicas: 2
+    maxReplicas: 10
+    targetCPUUtilizationPercentage: 70
+
+# health-service: health checks and verdicts.
+health:
+  # An odd number: a majority of the observers makes a verdict.
+  replicas: 1
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
+    limits: {memory: 768Mi}
+  config: {}
+  pod: {}
+
+# failover-service: failovers, switchovers and other operations.
+failover:
+  replicas: 1
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
+    limits: {memory: 768Mi}
+  config: {}
+  pod: {}
+
+# region-service: topology, deployments and the journal.
+region:
+  replicas: 1
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
+    limits: {memory: 768Mi}
+  config: {}
+  pod: {}
+
+# Settings for every pod.
+pod:
+  annotations: {}
+  labels: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  priorityClassName: ""
+  # For each topology key, whether spreading a component's pods is preferred (ScheduleAnyway) or required
+  # (DoNotSchedule).
+  topologySpread:
+    topology.kubernetes.io/zone: ScheduleAnyway
+    kubernetes.io/hostname: ScheduleAnyway
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 10001
+    runAsGroup: 10001
+    fsGroup: 10001
+    fsGroupChangePolicy: OnRootMismatch
+    seccompProfile: {type: RuntimeDefault}
+  # More environment variables, such as JAVA_OPTS, and more volumes, such as certificates.
+  env: []
+  volumes: []
+  volumeMounts: []
+
+# Allows one voluntary disruption at a time in each service and each PostgreSQL cluster.
+podDisruptionBudget:
+  enabled: true
+
+ingress:
+  # HTTP traffic.
+  traffic: {enabled: false, className: "", annotations: {}, hosts: [], tlsSecret: ""}
+  # The API and the console. Use TLS: every request carries a token.
+  control: {enabled: false, className: "", annotations: {}, hosts: [], tlsSecret: ""}
+
+# Restricts incoming connections. Each list holds NetworkPolicy peers, and an empty list allows none. The HTTP traffic
+# port is open to all.
+networkPolicy:
+  enabled: false
+  controlFrom: [{podSelector: {}}]
+  postgresFrom: [{podSelector: {}}]
+  metricsFrom: []
+
+# Needs the Prometheus Operator.
+serviceMonitor:
+  enabled: false
+  interval: 15s
+  labels: {}
+
+# Optional uses of the Kubernetes API. Each adds only the permissions that it needs.
+kubernetes:
+  # The name of a ConfigMap that the services read through the API at startup. With it, they cannot start while the
+  # API server is down.
+  configMapImport: ""
+  # The namespace of your applications, for the three features below. Defaults to the release's namespace.
+  namespace: ""
+  # The ID of a region. Pods behind a Service labeled holdfast.dev/nodes-of=CLUSTER become nodes in that region.
+  region: ""
+  # Lets region-service deploy applications. Needs `region`.
+  deployments: false
+  # Lets failover-service publish primaries and standbys as Services.
+  publication: false
