@@ -23,11 +23,10 @@ public final class OpenLoopLoad implements AutoCloseable {
     /** A client that waited this long has given up. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(1) / RATE;
-
     /** A load that this machine was too busy to send proves nothing. */
     private static final double SHARE_THAT_COUNTS = 0.98;
 
+    private final long gapNanos;
     private final HttpRequest request;
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
     private final AtomicLong sent = new AtomicLong();
@@ -35,7 +34,8 @@ public final class OpenLoopLoad implements AutoCloseable {
     private final Thread pacer;
     private volatile boolean ended;
 
-    private OpenLoopLoad(URI target) {
+    private OpenLoopLoad(URI target, int rate) {
+        this.gapNanos = TimeUnit.SECONDS.toNanos(1) / rate;
         this.request = HttpRequest.newBuilder(target).GET().build();
         this.pacer = Thread.ofPlatform().name("load").unstarted(this::pace);
     }
@@ -47,7 +47,12 @@ public final class OpenLoopLoad implements AutoCloseable {
 
     /** The same for a gateway at that URL. */
     public static OpenLoopLoad start(String gateway) {
-        OpenLoopLoad load = new OpenLoopLoad(URI.create(gateway + "/"));
+        return start(gateway, RATE);
+    }
+
+    /** Starts sending {@code rate} requests per second to the gateway at that URL. */
+    static OpenLoopLoad start(String gateway, int rate) {
+        OpenLoopLoad load = new OpenLoopLoad(URI.create(gateway + "/"), rate);
         load.pacer.start();
         return load;
     }
@@ -70,7 +75,7 @@ public final class OpenLoopLoad implements AutoCloseable {
      */
     public LoadReport stop() throws InterruptedException {
         close();
-        long due = (System.nanoTime() - begun) / GAP_NANOS;
+        long due = (System.nanoTime() - begun) / gapNanos;
         long deadline = System.nanoTime() + TIMEOUT.plusSeconds(5).toNanos();
         while (outcomes.size() < sent.get() && System.nanoTime() < deadline) {
             TimeUnit.MILLISECONDS.sleep(20);
@@ -95,11 +100,11 @@ public final class OpenLoopLoad implements AutoCloseable {
     private void pace() {
         Instant begunAt = Instant.now();
         for (long number = 0; !ended; number++) {
-            long due = begun + number * GAP_NANOS;
+            long due = begun + number * gapNanos;
             while (System.nanoTime() < due) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
-            send(due, begunAt.plusNanos(number * GAP_NANOS));
+            send(due, begunAt.plusNanos(number * gapNanos));
         }
     }
 

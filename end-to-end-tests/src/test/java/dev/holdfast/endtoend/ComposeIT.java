@@ -1,0 +1,86 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code docker-compose.yml} on the current Docker engine, as a separate project on free ports. */
+@Tag("system")
+class ComposeIT {
+
+    private static final String UP = "docker compose up --wait --wait-timeout 300";
+
+    private final Shell shell = new Shell(Map.of(
+            "COMPOSE_PROJECT_NAME",
+                    "holdfast-test-" + UUID.randomUUID().toString().substring(0, 8),
+            "HOLDFAST_HTTP_PORT", "0",
+            "HOLDFAST_CONTROL_PORT", "0",
+            "HOLDFAST_READ_WRITE_PORT", "0",
+            "HOLDFAST_READ_ONLY_PORT", "0"));
+
+    @Test
+    void survivesKilledContainersAndKeepsItsDataOverDownAndUp() throws Throwable {
+        shell.require("docker compose version && docker info", "Install Docker Engine with the Compose plugin");
+        try {
+            shell.run(UP + " --build");
+            Installation first = connect();
+            first.underLoad("docker kill", () -> killAndRestart(first));
+            String rows = first.checksum();
+            String failover = first.database().newestReport().path("id").asString();
+
+            shell.run("docker compose down");
+            shell.run(UP);
+
+            Installation second = connect();
+            second.awaitHealthy();
+            assertThat(second.password()).isEqualTo(first.password());
+            assertThat(second.checksum()).isEqualTo(rows);
+            assertThat(second.control()
+                            .get("/api/v1/failovers/" + failover)
+                            .path("state")
+                            .asString())
+                    .isEqualTo("COMPLETED");
+        } finally {
+            System.out.println(shell.attempt("docker compose logs --tail 200").output());
+            shell.run("docker compose down --volumes --timeout 0");
+        }
+    }
+
+    private void killAndRestart(Installation installation) throws Exception {
+        String primary = installation.database().primaryNode();
+        shell.run("docker kill $(docker compose ps -q web-1 " + primary + ")");
+        installation.database().awaitReplaced(primary, Installation.TIMEOUT);
+
+        // Docker assigns the lowest free address, so this order makes the two containers swap theirs.
+        shell.run("docker start $(docker compose ps -aq " + primary + ") $(docker compose ps -aq web-1)");
+        installation.awaitHealthy();
+        await("the gateway finds web-1 at its new address")
+                .atMost(Installation.TIMEOUT)
+                .until(() -> Http.get(installation.gateway() + "/").body().contains("web-1"));
+    }
+
+    private Installation connect() throws Exception {
+        URI listener = published(6432);
+        return new Installation(
+                published(8080).toString(),
+                new ControlApi(published(9000).toString(), secret("admin-token")),
+                new InetSocketAddress(listener.getHost(), listener.getPort()),
+                secret("postgres-password"));
+    }
+
+    private URI published(int port) throws Exception {
+        String address = shell.run("docker compose port gateway " + port);
+        assertThat(address).startsWith("127.0.0.1:");
+        return URI.create("http://" + address);
+    }
+
+    private String secret(String name) throws Exception {
+        return shell.run("docker compose exec -T gateway cat /etc/holdfast/secrets/" + name);
+    }
+}

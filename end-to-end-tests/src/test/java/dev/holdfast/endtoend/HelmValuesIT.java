@@ -1,0 +1,75 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Renders the chart with Helm. Needs no cluster: Helm renders everything before it creates anything. */
+class HelmValuesIT {
+
+    private static final Shell SHELL = new Shell(Map.of());
+    private static final String TEMPLATE = "helm template holdfast helm/holdfast --set image.registry=example"
+            + " -f end-to-end-tests/src/test/resources/helm/values.yaml ";
+
+    @BeforeAll
+    static void requireHelm() throws Exception {
+        SHELL.require("helm version", "Install Helm: micromamba install -c conda-forge kubernetes-helm");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image.registry=                                              | image.registry
+            gateway.replica=2                                            | replica
+            gateway.replicas=two                                         | gateway.replicas
+            gateway.resources.limits.memory=1GB                          | gateway.resources.limits.memory
+            gateway.autoscaling.minReplicas=11                           | gateway.autoscaling.minReplicas
+            health.replicas=2                                            | health.replicas
+            store.external.url=postgres://store/holdfast                 | store.external.url
+            store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
+            ingress.control.enabled=true                                 | ingress.control.hosts
+            kubernetes.region=west                                       | kubernetes.region
+            clusters.Shop.protocol=HTTP1                                 | Shop
+            clusters.db.protocol=HTTP1                                   | clusters.db
+            clusters.web.check.intervall=1s                              | intervall
+            clusters.web.check.interval=soon                             | clusters.web.check.interval
+            clusters.web.balancing.policy=RANDOM                         | clusters.web.balancing.policy
+            postgresClusters.db.zone=b                                   | postgresClusters.db.zone
+            postgresClusters.db.postgresql.listeners.readOnly=9000       | postgresClusters.db.postgresql.listeners.readOnly
+            postgresClusters.db.postgresql.failover.synchronousStandbys=3 | postgresClusters.db.replicas
+            postgresClusters.other.replicas=3                            | postgresClusters.other.postgresql.listeners
+            """)
+    void rejectsAnInvalidValueAndNamesItsKey(String value, String key) throws Exception {
+        Shell.Result result = SHELL.attempt(TEMPLATE + "--set " + value);
+
+        assertThat(result.status()).isNotZero();
+        assertThat(result.errors().replace('/', '.')).contains(key);
+    }
+
+    /** Helm 4.2.0 reads numbers as floats, and a plain template action prints this one as 1e+07. */
+    @Test
+    void rendersLargeNumbersAsIntegers() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + "--set-json postgresClusters.db.postgresql.listeners.maximumLag=10000000"))
+                .contains("maximumLag: 10000000");
+    }
+
+    @Test
+    void keepsZeroAndEmptyOverrides() throws Exception {
+        assertThat(SHELL.run(TEMPLATE
+                        + "--set-json 'postgresClusters.db.nodes=[{\"priority\":0}],postgresClusters.db.hba=[]'"))
+                .contains("priority: 0", "hba: []");
+    }
+
+    @Test
+    void productionValuesRenderReproduciblyWithoutSecretsOrClusterRoles() throws Exception {
+        String command = "helm template holdfast helm/holdfast -f helm/holdfast/values-production.yaml";
+
+        assertThat(SHELL.run(command))
+                .isEqualTo(SHELL.run(command))
+                .contains("kind: ServiceMonitor", "kind: HorizontalPodAutoscaler", "kind: NetworkPolicy")
+                .doesNotContain("kind: Secret", "ClusterRole", "component: store");
+    }
+}

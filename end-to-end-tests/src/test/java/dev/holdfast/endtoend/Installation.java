@@ -1,0 +1,82 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.function.Executable;
+
+/**
+ * A containerized installation as its clients see it: an HTTP cluster at the root path and the PostgreSQL cluster "db".
+ *
+ * @param gateway base URL for HTTP traffic
+ * @param listener read-write listener of the database
+ * @param password the superuser's password
+ */
+record Installation(String gateway, ControlApi control, InetSocketAddress listener, String password) {
+
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private static final int REQUESTS_PER_SECOND = 50;
+
+    DatabaseControl database() {
+        return new DatabaseControl(control);
+    }
+
+    /** Waits until HTTP requests succeed and both standbys stream from a steady primary. */
+    void awaitHealthy() {
+        await().atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    assertThat(Http.get(gateway + "/").statusCode()).isEqualTo(200);
+                    assertThat(query("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"))
+                            .isEqualTo("2");
+                });
+        database().awaitWhole(TIMEOUT);
+    }
+
+    /** Runs the action under HTTP and SQL load, and asserts that no GET failed and no acknowledged row is lost. */
+    void underLoad(String name, Executable action) throws Throwable {
+        awaitHealthy();
+        database().acknowledgeFailovers();
+        try (LedgerTraffic writers = new LedgerTraffic(new LedgerTraffic.Target(listener, Map.of(), password));
+                OpenLoopLoad load = OpenLoopLoad.start(gateway, REQUESTS_PER_SECOND)) {
+            writers.start();
+            load.runFor(Duration.ofSeconds(2));
+            action.execute();
+            awaitHealthy();
+            LoadReport requests = load.runFor(Duration.ofSeconds(1)).stop();
+            LedgerTraffic.Result rows = writers.finish();
+            System.out.println(name + ": " + requests + "; " + rows);
+            assertThat(requests.errors()).isEmpty();
+            assertThat(rows.lost()).isEmpty();
+            assertThat(rows.splitBrain()).isEmpty();
+        }
+    }
+
+    /** Returns the count and a checksum of all rows that {@link #underLoad} has written. */
+    String checksum() throws SQLException {
+        return query("SELECT count(*) || ' ' || sum(hashtext(row)) FROM public.traffic");
+    }
+
+    /** Returns the single value of a query on the primary. */
+    String query(String sql) throws SQLException {
+        String url = "jdbc:postgresql://%s:%d/postgres?socketTimeout=60"
+                .formatted(listener.getHostString(), listener.getPort());
+        try (Connection connection = DriverManager.getConnection(url, "holdfast", password);
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            result.next();
+            return result.getString(1);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/** Runs command lines in the repository's root, as a user who follows the installation guides does. */
+final class Shell {
+
+    /** Long enough to build all images from source. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+    private final Map<String, String> environment;
+
+    Shell(Map<String, String> environment) {
+        this.environment = Map.copyOf(environment);
+    }
+
+    record Result(int status, String output, String errors) {}
+
+    /** Skips the test unless the command succeeds. With {@code CI=true}, fails it instead. */
+    void require(String command, String remedy) throws IOException, InterruptedException {
+        boolean available = attempt(command).status() == 0;
+        if ("true".equals(System.getenv("CI"))) {
+            assertThat(available).as(remedy).isTrue();
+        }
+        assumeTrue(available, remedy);
+    }
+
+    /** Returns the standard output of a command that must succeed. */
+    String run(String command) throws IOException, InterruptedException {
+        Result result = attempt(command);
+        assertThat(result.status())
+                .as("exit status of %s%n%s%n%s", command, result.errors(), result.output())
+                .isZero();
+        return result.output();
+    }
+
+    Result attempt(String command) throws IOException, InterruptedException {
+        System.out.println(Instant.now() + " $ " + command);
+        Path output = Files.createTempFile("shell", ".out");
+        Path errors = Files.createTempFile("shell", ".err");
+        try {
+            ProcessBuilder builder = new ProcessBuilder("sh", "-ec", command)
+                    .directory(new File(System.getProperty("holdfast.home")))
+                    .redirectOutput(output.toFile())
+                    .redirectError(errors.toFile());
+            builder.environment().putAll(environment);
+            Process process = builder.start();
+            process.getOutputStream().close();
+            if (!process.waitFor(TIMEOUT)) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+                throw new IOException(command + " timed out: " + Files.readString(errors));
+            }
+            return new Result(process.exitValue(), Files.readString(output).strip(), Files.readString(errors));
+        } finally {
+            Files.delete(output);
+            Files.delete(errors);
+        }
+    }
+}

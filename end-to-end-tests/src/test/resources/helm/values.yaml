@@ -1,0 +1,15 @@
+# The installation that HelmInstallIT tests. The sample pods become nodes of "web" through their Service's label.
+gateway:
+  service: {type: NodePort}
+  controlService: {type: NodePort}
+  postgresService: {type: NodePort}
+kubernetes:
+  region: default
+clusters:
+  web:
+    routes: [{pathPrefix: /}]
+    check: {type: HTTP, path: /health}
+postgresClusters:
+  db:
+    postgresql:
+      listeners: {readWrite: 5432, readOnly: 5433}
