@@ -29,7 +29,7 @@ rules:
 {{- $accounts = append $accounts "health" }}
 {{- include "holdfast.role" (dict "root" . "component" "config-import" "accounts" $accounts) }}
 rules:
-  - {apiGroups: [""], resources: [configmaps], verbs: [get, list]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ quote $kubernetes.configMapImport }}], verbs: [get]}
 {{- end }}
 
 {{- if $kubernetes.region }}

@@ -74,7 +74,6 @@ container:
     {{- end }}
     {{- with $values.kubernetes.configMapImport }}
     - {name: SPRING_CONFIG_IMPORT, value: "kubernetes:"}
-    - {name: SPRING_CLOUD_KUBERNETES_CONFIG_ENABLED, value: "true"}
     - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAME, value: {{ quote . }}}
     - {name: SPRING_CLOUD_KUBERNETES_CONFIG_NAMESPACE, value: {{ quote $.root.Release.Namespace }}}
     {{- end }}

@@ -27,7 +27,7 @@ container:
       get clusters/{{ $id }}/primary
       # The commit writes WAL and waits for the synchronous standbys, but leaves no object behind.
       PGPASSWORD=$(</secrets/pg-{{ $id }}) psql -qX -h {{ include "holdfast.fullname" $.root }}-postgres \
-        -p {{ $cluster.postgresql.listeners.readWrite }} -c 'CREATE TEMPORARY TABLE helm_test () ON COMMIT DROP'
+        -p {{ ($cluster.postgresql.listeners).readWrite }} -c 'CREATE TEMPORARY TABLE helm_test () ON COMMIT DROP'
       echo "ok: committed to {{ $id }} through the gateway"
       {{- end }}
   resources:
