@@ -12,6 +12,10 @@ holdfast:
     control-port: 9000
     tcp:
       address: ${server.address:}
+logging:
+  level:
+    # Logs a stack trace for each failed attempt, including those of the warm-up. Metrics and ejections report them.
+    reactor.netty.http.client.HttpClientConnect: error
 management:
   endpoint:
     health:

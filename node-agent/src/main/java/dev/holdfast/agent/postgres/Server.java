@@ -94,6 +94,9 @@ final class Server implements AutoCloseable {
     Server keepingSessions() {
         BasicDataSource sessions = new BasicDataSource();
         sessions.setUrl(url());
+        // Without these, DBCP prints two lines to standard output for each failed connection attempt.
+        sessions.setUsername(username);
+        sessions.setPassword(password);
         properties(CONNECT_LIMIT).forEach((name, value) -> sessions.addConnectionProperty("" + name, "" + value));
         sessions.setMaxTotal(-1);
         sessions.setMaxIdle(KEPT_SESSIONS);
