@@ -7,6 +7,7 @@ import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.hints.HintSettings;
+import dev.holdfast.model.topology.Endpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -48,6 +49,10 @@ class HintConfiguration {
                 .map(token -> new HintSettings(services.addresses(ServiceId.HEALTH), token, TIMEOUT, INTERVAL))
                 .orElseGet(() -> HintSettings.NONE);
         return new HintSender(
-                settings, HttpClient.create(observerConnections), HoldfastJson.jsonMapper(), meters, nanoClock);
+                settings,
+                HttpClient.create(observerConnections).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)),
+                HoldfastJson.jsonMapper(),
+                meters,
+                nanoClock);
     }
 }

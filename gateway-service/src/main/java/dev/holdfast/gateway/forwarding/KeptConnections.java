@@ -2,6 +2,7 @@ package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.DataPlaneLimits;
 import dev.holdfast.gateway.GatewaySettings;
+import dev.holdfast.model.topology.Endpoint;
 import io.netty.channel.ChannelOption;
 import java.time.Duration;
 import org.springframework.context.SmartLifecycle;
@@ -80,6 +81,7 @@ final class KeptConnections implements SmartLifecycle {
         int connectMillis = Math.toIntExact(settings.upstream().connectTimeout().toMillis());
         return HttpClient.create(connections)
                 .disableRetry(true)
+                .resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL))
                 .doOnRequest(Try::sends)
                 .httpResponseDecoder(decoder -> DataPlane.sized(decoder, limits))
                 .http2Settings(http2 -> http2.maxHeaderListSize(limits.headers().toBytes()))

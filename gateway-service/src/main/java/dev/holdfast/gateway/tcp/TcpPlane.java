@@ -7,6 +7,7 @@ import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.model.replication.PostgresSettings.Listeners;
 import dev.holdfast.model.store.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -95,7 +96,8 @@ public final class TcpPlane implements Consumer<ClusterState>, AutoCloseable {
                 .pendingAcquireTimeout(HttpLagProbe.TIMEOUT)
                 .maxIdleTime(Duration.ofSeconds(4))
                 .build();
-        HttpClient http = HttpClient.create(agents).runOn(loops);
+        HttpClient http =
+                HttpClient.create(agents).runOn(loops).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
         this.lagProbe = new HttpLagProbe(http);
         this.listenerSurroundings = new TcpListener.Surroundings(
                 connecting.apply(connector()),
@@ -123,6 +125,7 @@ public final class TcpPlane implements Consumer<ClusterState>, AutoCloseable {
                 threads.client(),
                 NameResolverProvider.builder()
                         .queryTimeout(NAME_TIMEOUT)
+                        .cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)
                         .build()
                         .newNameResolverGroup(loops, LoopResources.DEFAULT_NATIVE));
     }

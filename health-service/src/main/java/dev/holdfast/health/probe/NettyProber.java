@@ -4,6 +4,7 @@ import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.store.NodeHeartbeats.Beat;
 import dev.holdfast.model.topology.CheckType;
+import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.NodeId;
 import io.netty.handler.codec.DecoderException;
@@ -57,7 +58,7 @@ public final class NettyProber implements Prober {
                 .runOn(Sockets.shared(loops), Sockets.NATIVE)
                 .disableRetry(true)
                 .followRedirect(false)
-                .resolver(names -> names.cacheMaxTimeToLive(Sockets.NAME_CACHED))
+                .resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL))
                 .httpResponseDecoder(decoder -> decoder.maxHeaderSize(HEADER_LIMIT))
                 .headers(headers ->
                         headers.set("User-Agent", "holdfast-health-check").set("Accept", "*/*"));

@@ -2,13 +2,13 @@ package dev.holdfast.health.probe;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.HealthCheck;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
@@ -26,9 +26,6 @@ final class Sockets {
     /** The native transport reports a want of local ports, which is no node's fault, as it does a refusal. */
     static final boolean NATIVE = false;
 
-    /** A node that moves to another address is found there within this time. */
-    static final Duration NAME_CACHED = Duration.ofSeconds(10);
-
     /** Of an answer that doesn't say what is expected of it, no more is read. */
     private static final int ANSWER_LIMIT = 64 * 1024;
 
@@ -36,7 +33,9 @@ final class Sockets {
     private final TlsClients<TcpClient> secure;
 
     Sockets(LoopResources loops) {
-        plain = TcpClient.newConnection().runOn(loops, NATIVE).resolver(names -> names.cacheMaxTimeToLive(NAME_CACHED));
+        plain = TcpClient.newConnection()
+                .runOn(loops, NATIVE)
+                .resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
         secure = new TlsClients<>(plain.runOn(shared(loops), NATIVE)::secure, TcpSslContextSpec::forClient);
     }
 

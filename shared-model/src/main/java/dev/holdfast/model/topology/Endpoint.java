@@ -2,6 +2,7 @@ package dev.holdfast.model.topology;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,12 @@ import java.util.regex.Pattern;
  * @param port 1 to 65535
  */
 public record Endpoint(String host, int port) {
+
+    /**
+     * Longest time for which the resolved address of a host may be cached. Docker 20.10 gives container names a TTL of 600
+     * seconds, although a restarted container can get another container's former address.
+     */
+    public static final Duration MAX_DNS_TTL = Duration.ofSeconds(10);
 
     private static final Pattern WRITTEN = Pattern.compile(
             "(?:\\[(?<v6>[0-9a-fA-F:.]{2,45})]|(?<name>[A-Za-z0-9]([A-Za-z0-9._-]{0,252}))):(?<port>\\d{1,5})");

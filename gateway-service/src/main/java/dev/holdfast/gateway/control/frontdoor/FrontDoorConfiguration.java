@@ -2,6 +2,7 @@ package dev.holdfast.gateway.control.frontdoor;
 
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.gateway.control.ControlPlaneClosing;
+import dev.holdfast.model.topology.Endpoint;
 import java.util.Arrays;
 import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -29,7 +30,7 @@ public class FrontDoorConfiguration {
     /** The client's own retry would send a change twice that a replica has perhaps carried out already. */
     @Bean
     HttpClientCustomizer noRetryBehindOurBack() {
-        return client -> client.disableRetry(true);
+        return client -> client.disableRetry(true).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
     }
 
     private static Route route(

@@ -1,9 +1,6 @@
 package dev.holdfast.gateway.control.frontdoor;
 
-import dev.holdfast.api.ServiceAddresses;
 import dev.holdfast.discovery.ServiceId;
-import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,15 +38,6 @@ public enum Upstream {
     /** The service's name, as in its logs and documents. */
     public String service() {
         return service;
-    }
-
-    /** Where its replicas answer. */
-    public List<URI> addresses(ServiceAddresses all) {
-        return switch (this) {
-            case REGION -> all.region();
-            case HEALTH -> all.health();
-            case FAILOVER -> all.failover();
-        };
     }
 
     ServiceId serviceId() {
