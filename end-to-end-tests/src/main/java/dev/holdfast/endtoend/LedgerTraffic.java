@@ -53,6 +53,7 @@ public final class LedgerTraffic implements AutoCloseable {
 
     private final String run = UUID.randomUUID().toString();
     private final Target target;
+    private final Duration writeInterval;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
     private final ConcurrentLinkedQueue<Acknowledgements.Row> acknowledged = new ConcurrentLinkedQueue<>();
@@ -92,7 +93,13 @@ public final class LedgerTraffic implements AutoCloseable {
     public record Server(InetSocketAddress address, Optional<NetworkNamespace> network) {}
 
     public LedgerTraffic(Target target) {
+        this(target, PAUSE);
+    }
+
+    /** @param writeInterval how long each writer pauses between two rows */
+    LedgerTraffic(Target target, Duration writeInterval) {
         this.target = target;
+        this.writeInterval = writeInterval;
     }
 
     /**
@@ -181,7 +188,7 @@ public final class LedgerTraffic implements AutoCloseable {
                     PreparedStatement insert = insert(connection)) {
                 while (ended.getCount() > 0) {
                     write(insert, writer + "/" + number++, true);
-                    pause(PAUSE);
+                    pause(writeInterval);
                 }
             } catch (SQLException e) {
                 pause(RETRY_PAUSE); // Its row was not acknowledged; the next one goes over a new connection.
@@ -201,7 +208,7 @@ public final class LedgerTraffic implements AutoCloseable {
                     // A standby takes no writes; it may become primary, and then it has to keep them.
                     pause(STANDBY_PAUSE);
                 }
-                pause(PAUSE);
+                pause(writeInterval);
             }
         } catch (SQLException e) {
             System.out.println(writer + " has lost its session: " + e.getMessage());

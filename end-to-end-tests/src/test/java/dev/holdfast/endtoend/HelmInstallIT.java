@@ -126,10 +126,13 @@ class HelmInstallIT {
     void survivesForcedDeletionOfThePrimaryPod() throws Throwable {
         Installation installation = connect();
         String primary = installation.database().primaryNode();
+        long epoch = installation.database().epoch();
 
         installation.underLoad("force-delete primary", () -> {
             kubectl("delete pod --force --grace-period=0 holdfast-pg-" + primary);
-            installation.database().awaitReplaced(primary, TIMEOUT);
+            // The switchover may be aborted when the pod dies, in which case the replacement pod resumes as the
+            // primary.
+            await().atMost(TIMEOUT).until(() -> installation.database().epoch() > epoch);
         });
     }
 
@@ -189,10 +192,17 @@ class HelmInstallIT {
         shell.run("helm uninstall holdfast --wait --cascade foreground");
         assertThat(pods()).isEmpty();
         assertThat(kubectl("get pvc -o name").lines()).hasSize(4);
-        shell.run("helm install" + RELEASE + VALUES + WAIT);
+        // The ConfigMap import cannot be enabled earlier, because it makes startup depend on the API server.
+        kubectl("create configmap settings --from-literal holdfast.health.observer.location=imported");
+        shell.run("helm install" + RELEASE + VALUES + WAIT + " --set kubernetes.configMapImport=settings");
 
         Installation second = connect();
         second.awaitHealthy();
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(
+                                second.control().get("/api/v1/observers").findValuesAsString("location"))
+                        .containsExactly("imported"));
         assertThat(second.password()).isEqualTo(first.password());
         assertThat(second.checksum()).isEqualTo(rows);
         assertThat(second.control()

@@ -24,7 +24,9 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private static final int REQUESTS_PER_SECOND = 50;
+    // The load is light, so that a two-core machine can also start a dozen containers.
+    private static final int REQUESTS_PER_SECOND = 25;
+    private static final Duration WRITE_INTERVAL = Duration.ofMillis(50);
 
     DatabaseControl database() {
         return new DatabaseControl(control);
@@ -48,7 +50,8 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
     void underLoad(String name, Executable action) throws Throwable {
         awaitHealthy();
         database().acknowledgeFailovers();
-        try (LedgerTraffic writers = new LedgerTraffic(new LedgerTraffic.Target(listener, Map.of(), password));
+        try (LedgerTraffic writers =
+                        new LedgerTraffic(new LedgerTraffic.Target(listener, Map.of(), password), WRITE_INTERVAL);
                 OpenLoopLoad load = OpenLoopLoad.start(gateway, REQUESTS_PER_SECOND)) {
             writers.start();
             load.runFor(Duration.ofSeconds(2));
