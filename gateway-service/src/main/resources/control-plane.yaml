@@ -38,3 +38,5 @@ springdoc:
     disable-swagger-default-url: true
     persist-authorization: false
     default-models-expand-depth: 0
+    # Omits the top bar, whose logo has an inline style that the Content-Security-Policy blocks.
+    layout: BaseLayout
