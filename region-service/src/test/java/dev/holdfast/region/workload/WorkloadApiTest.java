@@ -16,6 +16,7 @@ import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.ApiTest;
+import dev.holdfast.region.lease.LeasedLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,12 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
-/** Nothing is carried out meanwhile. */
-@TestPropertySource(properties = "holdfast.region.deployments.interval=1h")
 class WorkloadApiTest extends ApiTest {
 
     private static final String HOST = """
@@ -58,6 +57,10 @@ class WorkloadApiTest extends ApiTest {
             Instance.State.RUNNING,
             Instant.EPOCH,
             Revision.NONE);
+
+    /** The real loop wakes on every write, whatever its interval, and would change the instances under test. */
+    @MockitoBean(name = "workloadRunner", enforceOverride = true)
+    LeasedLoop runner;
 
     @BeforeEach
     void declareCluster() {
