@@ -8162,6 +8162,7 @@ components:
           type: "string"
           maxLength: 63
           minLength: 0
+          pattern: ".*\\S.*"
           description: "Database to connect to. Defaults to `postgres`."
         tls:
           type: "boolean"
@@ -8184,7 +8185,6 @@ components:
           type: "string"
           description: "Required first value of the result, as text. Defaults to any."
       required:
-      - "database"
       - "user"
     PostgresSettings:
       type: "object"

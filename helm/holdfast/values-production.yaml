@@ -13,7 +13,7 @@ store:
 
 gateway:
   autoscaling: {enabled: true, minReplicas: 3}
-  service: {type: LoadBalancer}
+  service: {type: LoadBalancer, externalTrafficPolicy: Local}
   resources:
     requests: {cpu: "1", memory: 1Gi}
 health:
@@ -30,6 +30,8 @@ postgresClusters:
       listeners: {readWrite: 5432, readOnly: 5433}
       parameters: {shared_buffers: 2GB}
     storage: {size: 100Gi}
+    # Volumes stay in their zone, so wait for a third zone rather than put two of them in one.
+    pod: {minZones: 3}
     resources:
       requests: {cpu: "2", memory: 8Gi}
       limits: {memory: 8Gi}

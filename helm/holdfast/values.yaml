@@ -33,6 +33,7 @@ clusters: {}
 postgresClusters: {}
 
 postgresDefaults:
+  # With quorum durability, at least the number of synchronous standbys plus two.
   replicas: 3
   # Where the nodes are declared to be. Scheduling is controlled by `pod`.
   region: default
@@ -47,7 +48,8 @@ postgresDefaults:
   check: {}
   # Overrides by pod ordinal, each with any of zone, priority, nofailover and weight.
   nodes: []
-  # pg_hba.conf records for clients. PostgreSQL sees the address of a gateway pod.
+  # pg_hba.conf records for clients. PostgreSQL sees the address of a gateway pod. They do not restrict the superuser
+  # holdfast, which can log in with its password wherever a listener is reachable.
   hba:
     - host all all all scram-sha-256
   # How long a terminating primary waits for its switchover.
@@ -89,7 +91,7 @@ gateway:
     limits: {memory: 1Gi}
   config: {}
   pod: {}
-  # HTTP traffic.
+  # HTTP traffic. All three Services also accept externalTrafficPolicy and loadBalancerSourceRanges.
   service: {type: ClusterIP, port: 80, annotations: {}}
   # The API, Swagger UI and the console. Keep it private.
   controlService: {type: ClusterIP, port: 9000, annotations: {}}
@@ -145,6 +147,8 @@ pod:
   topologySpread:
     topology.kubernetes.io/zone: ScheduleAnyway
     kubernetes.io/hostname: ScheduleAnyway
+  # With DoNotSchedule for zones: while fewer zones than this have nodes, no zone gets a second pod of a component.
+  minZones: 1
   securityContext:
     runAsNonRoot: true
     runAsUser: 10001
@@ -192,5 +196,5 @@ kubernetes:
   region: ""
   # Lets region-service deploy applications. Needs `region`.
   deployments: false
-  # Lets failover-service publish primaries and standbys as Services.
+  # Lets failover-service publish the primaries and standbys of `clusters` as Services. Not for postgresClusters.
   publication: false

@@ -7,7 +7,9 @@ The metadata and spec of a single-container pod that satisfies the restricted Po
 */}}
 {{- define "holdfast.pod" -}}
 {{- $image := .root.Values.image }}
-{{- $pod := mustMergeOverwrite (deepCopy .root.Values.pod) (.values.pod | default dict) }}
+{{- /* Helm removes a key that is set to null. */}}
+{{- $empty := dict "labels" dict "annotations" dict "env" list "volumes" list "volumeMounts" list }}
+{{- $pod := mustMergeOverwrite $empty (deepCopy .root.Values.pod) (.values.pod | default dict) }}
 {{- $own := include .template . | fromYaml }}
 {{- with $own.Error }}{{ fail . }}{{ end -}}
 metadata:
@@ -40,6 +42,9 @@ spec:
     - topologyKey: {{ $key }}
       whenUnsatisfiable: {{ $policy }}
       maxSkew: 1
+      {{- if and (eq $key "topology.kubernetes.io/zone") (eq $policy "DoNotSchedule") }}
+      minDomains: {{ $pod.minZones }}
+      {{- end }}
       {{- /* Spreads the new pods of a rolling Deployment among themselves. Other pods lack this label. */}}
       matchLabelKeys: [pod-template-hash]
       labelSelector:

@@ -61,6 +61,7 @@ kind: Job
 metadata:
   {{- include "holdfast.metadata" $job | nindent 2 }}
 spec:
+  backoffLimit: 2
   podFailurePolicy:
     rules:
       {{- /* The API rejected a declaration, and would do so again. */}}

@@ -19,7 +19,7 @@ metadata:
   annotations:
     {{- toYaml $service.annotations | nindent 4 }}
 spec:
-  type: {{ $service.type }}
+  {{- pick $service "type" "externalTrafficPolicy" "loadBalancerSourceRanges" | toYaml | nindent 2 }}
   selector:
     {{- include "holdfast.selector" $gateway | nindent 4 }}
   ports:

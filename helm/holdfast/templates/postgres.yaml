@@ -43,7 +43,7 @@ volumes:
 
 {{- range $id, $values := include "holdfast.postgresClusters" . | fromYaml }}
 {{- $cluster := dict "root" $ "component" (print "pg-" $id) "id" $id "values" $values }}
-{{- $config := mustMergeOverwrite (include "holdfast.postgres.config" $cluster | fromYaml) $values.config }}
+{{- $config := mustMergeOverwrite (include "holdfast.postgres.config" $cluster | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $cluster (dict "config" $config "image" "node-agent" "template" "holdfast.postgres.pod") }}
 {{- $name := include "holdfast.name" $cluster }}
 ---

@@ -25,6 +25,11 @@ holdfast:
     {{ replace "gateway" "gateways" $service }}: http://{{ $fullname }}-{{ $service }}-pods.{{ $namespace }}.svc:{{ $port }}
     {{- end }}
   {{- end }}
+  {{- if and (eq .component "failover") $values.kubernetes.publication }}
+  failover:
+    kubernetes:
+      enabled: true
+  {{- end }}
   {{- if and (eq .component "region") $values.kubernetes.region }}
   region:
     kubernetes:
@@ -86,7 +91,7 @@ volumes:
 {{- range $component, $port := include "holdfast.ports" . | fromYaml }}
 {{- $values := get $.Values $component }}
 {{- $service := dict "root" $ "component" $component "values" $values "port" $port }}
-{{- $config := mustMergeOverwrite (include "holdfast.service.config" $service | fromYaml) $values.config }}
+{{- $config := mustMergeOverwrite (include "holdfast.service.config" $service | fromYaml) ($values.config | default dict) }}
 {{- $_ := merge $service (dict "config" $config "image" (print $component "-service") "template" "holdfast.service.pod") }}
 ---
 {{ include "holdfast.configMap" $service }}

@@ -14,6 +14,26 @@
   {{- end }}
 {{- end }}
 
+{{- /* Takes a list: a key in the values, and its `resources`. A raised request easily exceeds the default limit. */}}
+{{- define "holdfast.validateResources" }}
+  {{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 0x400 "Mi" 0x100000 "Gi" 0x40000000 "Ti" 0x10000000000 }}
+  {{- $resources := last . | default dict }}
+  {{- range $name, $limit := $resources.limits }}
+    {{- $request := dig "requests" $name 0 $resources }}
+    {{- $amounts := list }}
+    {{- range list $request $limit | toStrings }}
+      {{- $unit := regexFind "[a-zA-Z]+$" . }}
+      {{- $amounts = append $amounts (mulf (trimSuffix $unit .) (get $units $unit)) }}
+    {{- end }}
+    {{- if gt (first $amounts) (last $amounts) }}
+      {{- fail (printf "%s.resources.requests.%s must not exceed limits.%s (got %v, %v); raise the limit too" (first $) $name $name $request $limit) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- range $key, $component := pick .Values "gateway" "health" "failover" "region" "store" }}
+  {{- include "holdfast.validateResources" (list $key $component.resources) }}
+{{- end }}
 {{- $_ := required "image.registry is required: set it to where deploy/build-images pushed the images" .Values.image.registry }}
 {{- $fullname := include "holdfast.fullname" . }}
 {{- if not (regexMatch "^[a-z][-a-z0-9]{0,39}$" $fullname) }}
@@ -63,6 +83,10 @@
 {{- range $id, $cluster := .Values.clusters }}
   {{- range $index, $node := $cluster.nodes }}
     {{- include "holdfast.validateLocality" (list $ (printf "clusters.%s.nodes[%d]" $id $index) $node) }}
+    {{- $port := splitList ":" $node.address | last | atoi }}
+    {{- if or (lt $port 1) (gt $port 65535) }}
+      {{- fail (printf "clusters.%s.nodes[%d].address must have a port from 1 to 65535 (got %s)" $id $index $node.address) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 
@@ -83,9 +107,10 @@
     {{- fail (printf "%s.postgresql.listeners.readWrite is required: set it to the port that clients use, such as 5432" $key) }}
   {{- end }}
   {{- $standbys := dig "failover" "synchronousStandbys" 1 $cluster.postgresql }}
-  {{- if le (int $cluster.replicas) (int $standbys) }}
-    {{- fail (printf "%s.replicas must exceed postgresql.failover.synchronousStandbys (got %v, %v)" $key $cluster.replicas $standbys) }}
+  {{- if and (ne (dig "failover" "durability" "" $cluster.postgresql) "ASYNC") (lt (int $cluster.replicas) (add $standbys 2)) }}
+    {{- fail (printf "%s.replicas must be at least postgresql.failover.synchronousStandbys + 2, or commits block whenever a pod is replaced (got %v, %v)" $key $cluster.replicas $standbys) }}
   {{- end }}
+  {{- include "holdfast.validateResources" (list $key $cluster.resources) }}
   {{- if gt (len $cluster.nodes) (int $cluster.replicas) }}
     {{- fail (printf "%s.nodes must not have more entries than replicas (got %d, %v)" $key (len $cluster.nodes) $cluster.replicas) }}
   {{- end }}

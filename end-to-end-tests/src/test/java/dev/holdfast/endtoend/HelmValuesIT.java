@@ -27,6 +27,8 @@ class HelmValuesIT {
             gateway.replicas=two                                         | gateway.replicas
             gateway.resources.limits.memory=1GB                          | gateway.resources.limits.memory
             gateway.autoscaling.minReplicas=11                           | gateway.autoscaling.minReplicas
+            gateway.resources.requests.memory=1100M                      | gateway.resources.requests.memory
+            postgresClusters.db.resources.requests.memory=4Gi            | postgresClusters.db.resources.requests.memory
             health.replicas=2                                            | health.replicas
             store.external.url=postgres://store/holdfast                 | store.external.url
             store.external.url=jdbc:postgresql://store/holdfast          | store.external.existingSecret
@@ -39,7 +41,7 @@ class HelmValuesIT {
             clusters.web.balancing.policy=RANDOM                         | clusters.web.balancing.policy
             postgresClusters.db.zone=b                                   | postgresClusters.db.zone
             postgresClusters.db.postgresql.listeners.readOnly=9000       | postgresClusters.db.postgresql.listeners.readOnly
-            postgresClusters.db.postgresql.failover.synchronousStandbys=3 | postgresClusters.db.replicas
+            postgresClusters.db.postgresql.failover.synchronousStandbys=2 | postgresClusters.db.replicas
             postgresClusters.other.replicas=3                            | postgresClusters.other.postgresql.listeners
             """)
     void rejectsAnInvalidValueAndNamesItsKey(String value, String key) throws Exception {
@@ -54,6 +56,19 @@ class HelmValuesIT {
     void rendersLargeNumbersAsIntegers() throws Exception {
         assertThat(SHELL.run(TEMPLATE + "--set-json postgresClusters.db.postgresql.listeners.maximumLag=10000000"))
                 .contains("maximumLag: 10000000");
+    }
+
+    @Test
+    void enablesPublicationAlongWithItsRole() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + "--set kubernetes.publication=true"))
+                .contains("holdfast-publication")
+                .containsIgnoringWhitespaces("failover: kubernetes: enabled: true");
+    }
+
+    @Test
+    void treatsNullAsEmpty() throws Exception {
+        assertThat(SHELL.run(TEMPLATE + "--set pod.labels=null,pod.annotations=null,pod.env=null,gateway.config=null"))
+                .contains("kind: Deployment");
     }
 
     @Test

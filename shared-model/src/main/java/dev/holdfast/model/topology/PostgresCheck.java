@@ -25,7 +25,10 @@ import java.util.Optional;
  */
 public record PostgresCheck(
         @NotBlank @Size(max = 63) String user,
-        @NotBlank @Size(max = 63) String database,
+
+        @Pattern(regexp = ".*\\S.*", message = "must not be blank") @Size(max = 63)
+        String database,
+
         Boolean tls,
         Role role,
         Optional<@Min(0) Long> maximumLag,
