@@ -32,12 +32,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 
 /** Whatever two things a cluster declares, its users get their answers, and each does what it is for. */
+@Tag("system")
 class CombinationsIT {
 
     private static final ClusterId NEXT = new ClusterId("shop-next");

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -176,6 +177,7 @@ class ForwardingIT {
     }
 
     @Test
+    @Tag("system")
     void answersWithATimeoutWhenEveryNodeHangs() {
         nodes.forEach(node -> node.behave(TestNode.hanging()));
         HttpResponse<String> response = gateway.get("/");
@@ -221,6 +223,7 @@ class ForwardingIT {
     }
 
     @Test
+    @Tag("system")
     void addsAndRemovesNodesUnderLoadWithoutAnError() {
         TestNode fifth = new TestNode("node-5");
         nodes.add(fifth);

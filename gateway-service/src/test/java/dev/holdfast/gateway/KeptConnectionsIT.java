@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that closes connections which it had kept, as it may. */
+@Tag("system")
 class KeptConnectionsIT {
 
     private final RawNode node = new RawNode();

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
@@ -117,6 +118,7 @@ class WebSocketIT {
     }
 
     @Test
+    @Tag("system")
     void opensNoneWhenTheNodeDoesNotAnswerTheHandshake() {
         node.behave(TestNode.hanging());
         assertThat(statusOfHandshake()).isEqualTo(504);
@@ -182,6 +184,7 @@ class WebSocketIT {
     }
 
     @Test
+    @Tag("system")
     void closesOneOnWhichNothingPasses() {
         Messages messages = new Messages();
         open(messages);

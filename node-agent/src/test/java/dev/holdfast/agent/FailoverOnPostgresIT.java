@@ -136,6 +136,7 @@ class FailoverOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void aKilledPrimaryIsNoticedStaysDownAndLetsClientsInOnceItsStandbyHasEverything() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs)

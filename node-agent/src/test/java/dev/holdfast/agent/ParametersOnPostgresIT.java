@@ -66,6 +66,7 @@ class ParametersOnPostgresIT {
     }
 
     @Test
+    @Tag("system")
     void whatTheServerCannotBeRunWithIsTakenBackAndNamed() throws Exception {
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs()).start()) {
             a.obey(1, 1, new OrderAction.Create());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A standby comes to a cluster that is written to, goes, and comes again, by the orders that the control plane gives. */
+@Tag("system")
 class StandbysOnPostgresIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -68,7 +69,6 @@ class StandbysOnPostgresIT {
     }
 
     @Test
-    @Tag("system")
     void aStandbyReceivesFromTheCandidateBeforeThatIsPromotedAndGoesOverWithIt() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
@@ -95,7 +95,6 @@ class StandbysOnPostgresIT {
 
     /** The one that received the last write may be one that must not be promoted, or isn't the one that is wanted. */
     @Test
-    @Tag("system")
     void aStandbyThatHasLetGoGetsWhatItLacksFromAnotherAndLetsGoAgain() throws Exception {
         Path programs = PostgresForAgents.programs();
         try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();

@@ -6,6 +6,7 @@ import dev.holdfast.api.access.TokenDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -19,6 +20,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 @SpringBootTest(properties = "spring.datasource.hikari.connection-timeout=250")
 @AutoConfigureMockMvc
 @DirtiesContext
+@Tag("system")
 class WithoutStoreTest {
 
     @Autowired

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters driven by webhooks, over the store's twin and a real server of hooks. */
@@ -170,6 +171,7 @@ class WebhookKeepingTest {
     }
 
     @Test
+    @Tag("system")
     void nobodyIsPromotedWithoutTheWordOfTheFenceUnlessAnOperatorGivesTheirs() {
         replica();
         awaitSteady(A);

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReadOnlyListenerTest {
@@ -107,6 +108,7 @@ class ReadOnlyListenerTest {
     }
 
     @Test
+    @Tag("system")
     void holdsAConnectionWhileEveryStandbyLagsAndClosesItInTheEnd() {
         agents.forEach(agent -> agent.says(503));
         gateway.follow(cluster.holding(Duration.ofMinutes(1)));

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -175,6 +176,7 @@ class NodeHealthApiIT {
     }
 
     @Test
+    @Tag("system")
     void aNodeThatSendsHeartbeatsIsHealthyUntilItStops(@Autowired ClusterStateStore store) throws Exception {
         declare(
                 store,

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Two replicas on a real store, and a real receiver. */
 @Timeout(120)
+@Tag("system")
 class NotificationReplicasIT {
 
     private static final Duration LEASE_TIME = Duration.ofSeconds(3);
@@ -124,7 +125,6 @@ class NotificationReplicasIT {
     }
 
     @Test
-    @Tag("system")
     void theSecondTakesOverWhenTheFirstFreezesAndTheFirstStaysOutOnceItThaws() {
         FreezableLeases freezable = new FreezableLeases(opened.leases());
         begin("health-1", freezable);

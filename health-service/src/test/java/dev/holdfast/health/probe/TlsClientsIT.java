@@ -27,6 +27,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.netty.Connection;
@@ -35,6 +36,7 @@ import reactor.netty.tcp.TcpClient;
 import reactor.netty.tcp.TcpSslContextSpec;
 
 /** A server whose certificate is trusted and is for shop.example.com alone, asked at its address. */
+@Tag("system")
 class TlsClientsIT {
 
     private static final LoopResources LOOPS = LoopResources.create("test-tls", 1, true);

@@ -94,6 +94,7 @@ class KubernetesPlaceTest {
     }
 
     @Test
+    @Tag("system")
     void whatIsNoMoreIsTakenAwayAndWhatOthersHaveAddedStays() throws PublicationException {
         place().replace(nothing(), endpoints(1, 10, "10.0.0.1:5432", "10.0.0.2:5432"));
         client.services()
@@ -141,6 +142,7 @@ class KubernetesPlaceTest {
     }
 
     @Test
+    @Tag("system")
     void aNewerStateThatComesBetweenTheLookAndTheChangeStays() throws PublicationException {
         place().replace(nothing(), endpoints(7, 70, "10.0.0.7:5432"));
         Standing seen = place().look();

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import org.springframework.http.HttpMethod;
@@ -275,6 +276,7 @@ class FrontDoorTest {
     }
 
     @Test
+    @Tag("system")
     void letsStreamsRunOnPastTheTimeouts() {
         UpstreamForTests region = upstream("region");
         region.answer(FrontDoorTest::beginStream);
