@@ -90,6 +90,10 @@
   {{- end }}
 {{- end }}
 
+{{- $managed := list "config_file" "data_directory" "external_pid_file" "hba_file" "hot_standby" "ident_file"
+  "listen_addresses" "port" "primary_conninfo" "primary_slot_name" "promote_trigger_file" "restart_after_crash"
+  "restore_command" "synchronous_standby_names" "wal_log_hints" "wal_receiver_status_interval"
+  "wal_retrieve_retry_interval" }}
 {{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}
   {{- $key := print "postgresClusters." $id }}
   {{- if hasKey $.Values.clusters $id }}
@@ -105,6 +109,11 @@
   {{- end }}
   {{- if not (dig "listeners" "readWrite" 0 $cluster.postgresql) }}
     {{- fail (printf "%s.postgresql.listeners.readWrite is required: set it to the port that clients use, such as 5432" $key) }}
+  {{- end }}
+  {{- range $name, $_ := $cluster.postgresql.parameters }}
+    {{- if or (has $name $managed) (hasPrefix "recovery_target" $name) }}
+      {{- fail (printf "%s.postgresql.parameters.%s is managed by Holdfast; remove it" $key $name) }}
+    {{- end }}
   {{- end }}
   {{- $standbys := dig "failover" "synchronousStandbys" 1 $cluster.postgresql }}
   {{- if and (ne (dig "failover" "durability" "" $cluster.postgresql) "ASYNC") (lt (int $cluster.replicas) (add $standbys 2)) }}

@@ -40,6 +40,7 @@ class HelmValuesIT {
             clusters.web.check.interval=soon                             | clusters.web.check.interval
             clusters.web.balancing.policy=RANDOM                         | clusters.web.balancing.policy
             postgresClusters.db.zone=b                                   | postgresClusters.db.zone
+            postgresClusters.db.postgresql.parameters.hot_standby=off    | postgresClusters.db.postgresql.parameters.hot_standby
             postgresClusters.db.postgresql.listeners.readOnly=9000       | postgresClusters.db.postgresql.listeners.readOnly
             postgresClusters.db.postgresql.failover.synchronousStandbys=2 | postgresClusters.db.replicas
             postgresClusters.other.replicas=3                            | postgresClusters.other.postgresql.listeners
