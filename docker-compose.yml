@@ -39,6 +39,8 @@ x-database: &database
   <<: *container
   image: holdfast/node-agent:dev
   shm_size: 256m
+  # Docker forwards lookups of a stopped container upstream, and a failover waits while a WAL receiver is in a lookup.
+  dns_opt: ["timeout:1", "attempts:1"]
   healthcheck:
     <<: *healthcheck
     test: curl -fsS http://127.0.0.1:9401/readiness
