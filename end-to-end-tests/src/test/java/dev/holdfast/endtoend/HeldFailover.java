@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /**
  * Holds a failover up where one phase ends and the next one has not begun: the store lets the change wait that begins it. The
@@ -22,6 +23,8 @@ final class HeldFailover implements AutoCloseable {
             CREATE OR REPLACE TRIGGER wait_for_test BEFORE INSERT ON journal
             FOR EACH ROW EXECUTE FUNCTION wait_for_test()""";
 
+    private static final List<String> PHASES = List.of("PROMOTING", "REPOINTING", "VERIFYING", "RECOVERING");
+
     private final Connection store;
 
     private HeldFailover(Connection store) {
@@ -37,7 +40,11 @@ final class HeldFailover implements AutoCloseable {
     static HeldFailover before(String phase, Connection store) throws SQLException {
         try (Statement statement = store.createStatement()) {
             statement.execute(TRIGGER);
-            statement.execute("SELECT pg_advisory_lock(hashtext(" + statement.enquoteLiteral(phase) + "))");
+            // One transaction can pass through several phases, and its events name only the last. That happens to
+            // REPOINTING when a standby already streams from the candidate.
+            for (String held : PHASES.subList(PHASES.indexOf(phase), PHASES.size())) {
+                statement.execute("SELECT pg_advisory_lock(hashtext(" + statement.enquoteLiteral(held) + "))");
+            }
         }
         return new HeldFailover(store);
     }
