@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
@@ -19,8 +18,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 final class DefaultQuickstart implements ParameterResolver {
 
-    private static final Namespace NAMESPACE = Namespace.create(DefaultQuickstart.class);
-
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == RunningQuickstart.class;
@@ -28,9 +25,7 @@ final class DefaultQuickstart implements ParameterResolver {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getRoot()
-                .getStore(NAMESPACE)
-                .computeIfAbsent(Shared.class, _ -> start(), Shared.class)
+        return SharedInstallations.get(context, Shared.class, DefaultQuickstart::start)
                 .quickstart();
     }
 
@@ -47,7 +42,6 @@ final class DefaultQuickstart implements ParameterResolver {
         }
     }
 
-    /** Closed by JUnit after the last test. */
     private record Shared(RunningQuickstart quickstart, Path directory) implements AutoCloseable {
 
         @Override

@@ -9,17 +9,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Gives tests one quickstart for all of them, whole and healthy before each test. */
 final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
-
-    private static final Namespace NAMESPACE = Namespace.create(SharedQuickstart.class);
 
     /** What a gateway answers slowly at first, because it compiles as it goes. */
     private static final int WARM_UP_REQUESTS = 2_000;
@@ -43,13 +39,10 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
     }
 
     private static RunningQuickstart quickstart(ExtensionContext context) {
-        return context.getRoot()
-                .getStore(NAMESPACE)
-                .computeIfAbsent(Shared.class, key -> start(), Shared.class)
+        return SharedInstallations.get(context, Shared.class, SharedQuickstart::start)
                 .quickstart();
     }
 
-    /** JUnit closes it after the last test. */
     private record Shared(RunningQuickstart quickstart, Path folder) implements AutoCloseable {
 
         @Override
@@ -62,11 +55,8 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
     private static Shared start() {
         try {
             Path folder = FolderInMemory.create("holdfast end to end");
-            // CI starts many more, and services anew.
-            List<String> options =
-                    System.getenv("CI") == null ? List.of("--no-database", "--no-caches") : List.of("--no-database");
             RunningQuickstart quickstart =
-                    RunningQuickstart.start(folder, RunningQuickstart.freePorts(), options.toArray(String[]::new));
+                    RunningQuickstart.start(folder, RunningQuickstart.freePorts(), "--no-database", "--no-caches");
             for (int request = 0; request < WARM_UP_REQUESTS; request++) {
                 Http.get(quickstart.gateway());
             }

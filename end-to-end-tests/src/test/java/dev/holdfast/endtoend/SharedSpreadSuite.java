@@ -2,14 +2,11 @@ package dev.holdfast.endtoend;
 
 import java.nio.file.Files;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Gives tests one {@link SpreadSuite} for all of them; each leaves it whole. */
 final class SharedSpreadSuite implements ParameterResolver {
-
-    private static final Namespace NAMESPACE = Namespace.create(SharedSpreadSuite.class);
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -18,9 +15,7 @@ final class SharedSpreadSuite implements ParameterResolver {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getRoot()
-                .getStore(NAMESPACE)
-                .computeIfAbsent(SpreadSuite.class, key -> start(), SpreadSuite.class);
+        return SharedInstallations.get(context, SpreadSuite.class, SharedSpreadSuite::start);
     }
 
     private static SpreadSuite start() {
