@@ -39,6 +39,10 @@ public final class CompactRuntime {
 
     private static final Duration DUMP_TIMEOUT = Duration.ofMinutes(10);
 
+    /** Command prefix. Linux schedules autogroups before their processes, so nice alone is not enough. */
+    private static final List<String> LOW_PRIORITY =
+            List.of("/bin/sh", "-c", "{ echo 10 > /proc/self/autogroup; } 2> /dev/null; exec nice -n 10 \"$@\"", "sh");
+
     private static final List<String> JVM_OPTIONS = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UnlockDiagnosticVMOptions",
@@ -158,7 +162,7 @@ public final class CompactRuntime {
             String classList = path(program + ".classlist");
             Files.writeString(data.file(classList), loaded.substring(0, loaded.lastIndexOf('\n') + 1));
             String draft = path(program + ".jsa.new");
-            List<String> command = new ArrayList<>(Services.IN_THE_BACKGROUND);
+            List<String> command = new ArrayList<>(LOW_PRIORITY);
             command.add(Jvm.program());
             command.addAll(Jvm.COMMON_OPTIONS);
             command.addAll(JVM_OPTIONS);

@@ -45,13 +45,6 @@ public final class Services {
     /** The same program as the agent of a host, which is prepared in another way. */
     private static final String HOST_AGENT = "host-agent";
 
-    /**
-     * Runs a command behind everything else, so that services which start again don't take the processors from the
-     * traffic. Linux weighs whole sessions against one another first, and only then the processes in each.
-     */
-    public static final List<String> IN_THE_BACKGROUND =
-            List.of("/bin/sh", "-c", "{ echo 10 > /proc/self/autogroup; } 2> /dev/null; exec nice -n 10 \"$@\"", "sh");
-
     private static final String HOST = "http://127.0.0.1:";
 
     /** A little more than the services themselves allow requests in progress. */
@@ -134,7 +127,7 @@ public final class Services {
     public List<ProcessDefinition> processes() throws IOException {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (Launch launch : launches()) {
-            List<String> command = new ArrayList<>(launch.runner());
+            List<String> command = new ArrayList<>();
             command.add(Jvm.program());
             command.addAll(jvmOptions(launch.service()));
             command.addAll(caches.launch(launch.service()));
@@ -217,14 +210,13 @@ public final class Services {
     private static Launch control(String process, String service, int port, Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(more);
         settings.put("server.port", port);
-        return new Launch(process, service, port, port, IN_THE_BACKGROUND, settings);
+        return new Launch(process, service, port, port, settings);
     }
 
-    /** Not in the background: the database servers are its children and would be there too. */
     private Launch agent(int number) throws IOException {
         Map<String, Object> settings = DatabaseNodes.settings(number, data, secrets, ports, postgresPrograms);
         int port = ports.agent(number);
-        return new Launch(DatabaseNodes.name(number), AGENT, port, port, List.of(), settings);
+        return new Launch(DatabaseNodes.name(number), AGENT, port, port, settings);
     }
 
     private Launch gateway() throws IOException {
@@ -258,10 +250,9 @@ public final class Services {
                 data.folder(process.equals(GATEWAY) ? "gateway" : process)
                         .resolve("snapshot.json")
                         .toString());
-        return new Launch(process, GATEWAY, port, controlPort, List.of(), settings);
+        return new Launch(process, GATEWAY, port, controlPort, settings);
     }
 
-    /** Not in the background, as the agents: instances are its children. */
     private Launch host(int number) throws IOException {
         String host = Layout.host(layout.names().get(number - 1));
         int port = ports.host(number);
@@ -274,7 +265,7 @@ public final class Services {
                 true,
                 "holdfast.agent.state-directory",
                 data.folder(host).toString());
-        return new Launch(host, HOST_AGENT, port, port, List.of(), settings);
+        return new Launch(host, HOST_AGENT, port, port, settings);
     }
 
     private Readiness readiness(Launch launch) {
@@ -341,16 +332,6 @@ public final class Services {
         return Map.of("holdfast.access.tokens", tokens, "holdfast.access.service-token", secrets.get(module(service)));
     }
 
-    /**
-     * What tells one process from another.
-     *
-     * @param runner the command that the JVM is run by, if any
-     */
-    private record Launch(
-            String process,
-            String service,
-            int port,
-            int actuatorPort,
-            List<String> runner,
-            Map<String, Object> settings) {}
+    /** The name, ports and settings of one process. */
+    private record Launch(String process, String service, int port, int actuatorPort, Map<String, Object> settings) {}
 }
