@@ -29,6 +29,10 @@ class RegionsIT {
     /** From the loss of a region on, until nobody notices it any more. */
     private static final Duration NOTICED = Duration.ofSeconds(2);
 
+    // With three new gateways, the default load saturates two cores and queues requests for seconds before any fault.
+    private static final int REQUESTS_PER_SECOND = 100;
+    private static final Duration WRITE_INTERVAL = Duration.ofMillis(50);
+
     private RunningQuickstart quickstart;
     private ControlApi control;
     private DeploymentControl deployments;
@@ -84,8 +88,8 @@ class RegionsIT {
         assertThat(database.primaryNode()).isEqualTo("db-1");
         warmUp();
         LedgerTraffic.Result written;
-        try (OpenLoopLoad users = OpenLoopLoad.start(quickstart);
-                LedgerTraffic writers = new LedgerTraffic(quickstart.database())) {
+        try (OpenLoopLoad users = OpenLoopLoad.start(quickstart.gateway(), REQUESTS_PER_SECOND);
+                LedgerTraffic writers = new LedgerTraffic(quickstart.database(), WRITE_INTERVAL)) {
             writers.start();
             users.runFor(Duration.ofSeconds(3));
             Instant lost = Instant.now();
@@ -105,7 +109,7 @@ class RegionsIT {
 
         quickstart.bringRegionBack("east");
         database.awaitWhole(LIMIT);
-        try (OpenLoopLoad users = OpenLoopLoad.start(quickstart)) {
+        try (OpenLoopLoad users = OpenLoopLoad.start(quickstart.gateway(), REQUESTS_PER_SECOND)) {
             bringBack("east");
             users.runFor(Duration.ofSeconds(3));
             // All at once, as a stage of that lasts a minute.
