@@ -97,7 +97,7 @@ gateway:
   controlService: {type: ClusterIP, port: 9000, annotations: {}}
   # The listeners of all PostgreSQL clusters. `extraPorts` adds those of clusters that you declare through the API.
   postgresService: {type: ClusterIP, extraPorts: [], annotations: {}}
-  # How long a terminating gateway keeps serving while load balancers remove it.
+  # How long a terminating gateway keeps serving while load balancers remove it and HTTP clients reconnect.
   shutdownDelaySeconds: 10
   # Needs the metrics API. Replaces `replicas`.
   autoscaling:

@@ -25,6 +25,10 @@ holdfast:
     {{ replace "gateway" "gateways" $service }}: http://{{ $fullname }}-{{ $service }}-pods.{{ $namespace }}.svc:{{ $port }}
     {{- end }}
   {{- end }}
+  {{- if eq .component "gateway" }}
+  gateway:
+    shutdown-delay: {{ int .values.shutdownDelaySeconds }}s
+  {{- end }}
   {{- if and (eq .component "failover") $values.kubernetes.publication }}
   failover:
     kubernetes:
@@ -56,9 +60,12 @@ container:
     - {name: traffic, containerPort: 8080}
     {{- end }}
   {{- include "holdfast.probes" "/actuator/health/readiness" | nindent 2 }}
+  {{- /* The gateway waits by itself, and moves its clients' keep-alive connections to other pods meanwhile. */}}
+  {{- if ne .component "gateway" }}
   lifecycle:
     preStop:
       sleep: {seconds: {{ $delay }}}
+  {{- end }}
   env:
     {{- include "holdfast.tokenEnv" .root | nindent 4 }}
     {{- if eq .component "health" }}

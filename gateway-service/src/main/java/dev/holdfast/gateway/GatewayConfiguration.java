@@ -1,11 +1,14 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.gateway.shutdown.ConnectionDrain;
+import dev.holdfast.gateway.shutdown.ShutdownSettings;
 import java.time.Duration;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
@@ -40,7 +43,14 @@ import org.springframework.http.client.ReactorResourceFactory;
     MicrometerTracingAutoConfiguration.class
 })
 @Import({RoutingConfiguration.class, HintConfiguration.class, TcpConfiguration.class})
+@EnableConfigurationProperties(ShutdownSettings.class)
 public class GatewayConfiguration {
+
+    /** Spring Boot applies this to the HTTP servers of both planes. */
+    @Bean
+    ConnectionDrain connectionDrain(ShutdownSettings settings) {
+        return new ConnectionDrain(settings, Thread::sleep);
+    }
 
     /**
      * The process' common threads: the data plane serves on them, and both planes ask others on them. They end with what the planes

@@ -2,6 +2,7 @@ package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.control.ControlPlane;
 import dev.holdfast.gateway.forwarding.DataPlane;
+import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import java.util.function.UnaryOperator;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -37,6 +38,7 @@ public final class GatewayServiceApplication {
         try {
             ConfigurableApplicationContext dataPlane = startPlane(shared, DataPlane.class, "data-plane", args);
             ConfigurableApplicationContext controlPlane = startPlane(shared, ControlPlane.class, "control-plane", args);
+            shared.getBean(ConnectionDrain.class).runOnClose(shared);
             return new RunningGateway(shared, dataPlane, controlPlane);
         } catch (RuntimeException | Error e) {
             shared.close();

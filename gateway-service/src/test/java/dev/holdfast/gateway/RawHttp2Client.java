@@ -7,12 +7,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2GoAwayFrame;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
@@ -36,6 +38,10 @@ final class RawHttp2Client implements AutoCloseable {
     private static final EventLoopGroup THREAD = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("raw-http2-client", true), NioIoHandler.newFactory());
 
+    /** The contents of a GOAWAY frame. */
+    record GoAway(long errorCode, int lastStreamId) {}
+
+    private final CompletableFuture<GoAway> goAway = new CompletableFuture<>();
     private final Channel connection;
 
     RawHttp2Client(TestGateway gateway) {
@@ -50,7 +56,8 @@ final class RawHttp2Client implements AutoCloseable {
                                         Http2FrameCodecBuilder.forClient()
                                                 .validateHeaders(false)
                                                 .build(),
-                                        new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()));
+                                        new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()),
+                                        new GoAwayListener());
                     }
                 })
                 .connect("127.0.0.1", gateway.process().dataPort())
@@ -87,6 +94,19 @@ final class RawHttp2Client implements AutoCloseable {
         request.flush();
         return answer.completeOnTimeout("no answer", PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join();
+    }
+
+    /** Completes with the first GOAWAY frame that the server sends. */
+    CompletableFuture<GoAway> goAway() {
+        return goAway;
+    }
+
+    private final class GoAwayListener extends SimpleChannelInboundHandler<Http2GoAwayFrame> {
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, Http2GoAwayFrame frame) {
+            goAway.complete(new GoAway(frame.errorCode(), frame.lastStreamId()));
+        }
     }
 
     private static final class Outcome extends ChannelInboundHandlerAdapter {

@@ -10,6 +10,7 @@ import dev.holdfast.gateway.activity.NodeRecords;
 import dev.holdfast.gateway.client.ClientAddress;
 import dev.holdfast.gateway.ratelimit.ClientRates;
 import dev.holdfast.gateway.routing.CurrentTable;
+import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import dev.holdfast.gateway.stage.Stage;
 import dev.holdfast.gateway.tls.HttpsRedirect;
 import dev.holdfast.gateway.tls.TlsSettings;
@@ -186,9 +187,13 @@ public class DataPlane {
     @Bean
     @ConditionalOnProperty("holdfast.gateway.tls.redirect-port")
     HttpsRedirect httpsRedirect(
-            GatewaySettings settings, PathSettings paths, TlsSettings tls, ServerProperties server) {
+            GatewaySettings settings,
+            PathSettings paths,
+            TlsSettings tls,
+            ServerProperties server,
+            ConnectionDrain drain) {
         int port = Objects.requireNonNull(tls.redirectPort(), "there is a port, or this would not be asked for");
-        HttpServer plain = HttpServer.create().port(port);
+        HttpServer plain = drain.apply(HttpServer.create().port(port));
         InetAddress address = server.getAddress();
         return new HttpsRedirect(
                 guarded(address == null ? plain : plain.host(address.getHostAddress()), settings.limits(), paths));
