@@ -112,7 +112,7 @@ class GrpcIT {
                         MetadataUtils.newCaptureMetadataInterceptor(headers, trailers))
                 .check(about(""));
         assertThat(answer.getStatus()).isEqualTo(ServingStatus.SERVING);
-        assertThat(trailers.get().get(COST)).isEqualTo("7");
+        assertThat(trailers.get().getAll(COST)).containsExactly("7");
     }
 
     @Test

@@ -46,6 +46,8 @@ final class AnswerTrailers extends ChannelOutboundHandlerAdapter {
     @SuppressWarnings("ReferenceEquality") // That one can't be given trailers.
     private LastHttpContent ended(LastHttpContent last) {
         LastHttpContent end = last == LastHttpContent.EMPTY_LAST_CONTENT ? new DefaultLastHttpContent() : last;
+        // Spring Cloud Gateway may have copied the same trailers already, and strict clients reject duplicates.
+        trailers.names().forEach(end.trailingHeaders()::remove);
         trailers.forEach(trailer -> {
             if (!HopByHop.isAlways(trailer.getKey())
                     && !HttpHeaderNames.CONTENT_LENGTH.contentEqualsIgnoreCase(trailer.getKey())) {
