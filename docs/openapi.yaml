@@ -2868,6 +2868,8 @@ paths:
             - "PARAMETERS_ROLLED_OUT"
             - "PARAMETERS_REFUSED"
             - "FILES_RELOADED"
+            - "DRIFT_DETECTED"
+            - "DURABILITY_RESTORED"
             - "LOSS_DETERMINED"
             - "FORMER_PRIMARY_REJOINED"
             - "CONSISTENCY_CHECKED"
@@ -3055,6 +3057,8 @@ paths:
             - "PARAMETERS_ROLLED_OUT"
             - "PARAMETERS_REFUSED"
             - "FILES_RELOADED"
+            - "DRIFT_DETECTED"
+            - "DURABILITY_RESTORED"
             - "LOSS_DETERMINED"
             - "FORMER_PRIMARY_REJOINED"
             - "CONSISTENCY_CHECKED"
@@ -5904,6 +5908,22 @@ components:
           description: "Record type that the response must contain. Defaults to `A`."
       required:
       - "name"
+    Drift:
+      type: "object"
+      properties:
+        detectedAt:
+          type: "string"
+          format: "date-time"
+          description: "Time of the first detection, by the agent's clock."
+        description:
+          type: "string"
+          description: "What was found, and what the agent did about it."
+        weakensDurability:
+          type: "boolean"
+          description: "Whether the primary could acknowledge commits that the synchronous quorum did not have."
+        ongoing:
+          type: "boolean"
+          description: "Whether it was seen within the last 10 seconds."
     Ejection:
       type: "object"
       properties:
@@ -6114,6 +6134,11 @@ components:
           items:
             $ref: "#/components/schemas/DivergedTail"
           description: "Recent ranges of diverged WAL, oldest first."
+        drift:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Drift"
+          description: "Recent changes to the node that Holdfast did not make, oldest first."
     FailoverHook:
       type: "object"
       properties:
@@ -7183,6 +7208,8 @@ components:
           - "PARAMETERS_ROLLED_OUT"
           - "PARAMETERS_REFUSED"
           - "FILES_RELOADED"
+          - "DRIFT_DETECTED"
+          - "DURABILITY_RESTORED"
           - "LOSS_DETERMINED"
           - "FORMER_PRIMARY_REJOINED"
           - "CONSISTENCY_CHECKED"
@@ -8290,6 +8317,11 @@ components:
             example: "shop-1"
             pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Former primaries that must rejoin before data loss can be measured."
+        durabilityRisks:
+          type: "array"
+          items:
+            type: "string"
+          description: "Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none."
     PrimaryStatusBlocked:
       type: "object"
       properties:
@@ -8375,6 +8407,11 @@ components:
           - "ASYNC"
           - "FENCE"
           description: "Durability currently in effect."
+        durabilityRisks:
+          type: "array"
+          items:
+            type: "string"
+          description: "Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none."
         lease:
           type: "string"
           example: "500ms"

@@ -197,6 +197,12 @@ DnsCheck:
   name: Fully qualified name to query.
   recordType: Record type that the response must contain. Defaults to `A`.
 
+Drift:
+  detectedAt: Time of the first detection, by the agent's clock.
+  description: What was found, and what the agent did about it.
+  weakensDurability: Whether the primary could acknowledge commits that the synchronous quorum did not have.
+  ongoing: Whether it was seen within the last 10 seconds.
+
 Ejection:
   consecutiveFailures: >-
     Consecutive connection failures, timeouts or 502, 503 and 504 responses that eject a node. 0 disables ejection.
@@ -255,6 +261,7 @@ Exposure:
   lease: Remaining lease time. Absent if the node needs no lease.
   knownEnd: Last end of the cluster's WAL known to this node.
   diverged: Recent ranges of diverged WAL, oldest first.
+  drift: Recent changes to the node that Holdfast did not make, oldest first.
 
 FailoverHook:
   name: Name, unique within the cluster.
@@ -799,6 +806,7 @@ PrimaryStatus:
   paused: Pause of automatic failover for this cluster. Absent unless paused.
   scheduled: Scheduled switchover, if any.
   openLosses: Former primaries that must rejoin before data loss can be measured.
+  durabilityRisks: Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
 
 PrimaryStatusBlocked:
   code: Machine-readable reason.
@@ -815,6 +823,7 @@ PrimaryView:
   claimed: Synchronous quorum guaranteed to hold every acknowledged write.
   wanted: Synchronous quorum that PostgreSQL is configured to wait for.
   durability: Durability currently in effect.
+  durabilityRisks: Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
   lease: Time that the primary may run without contact with a controller. Absent if it needs no lease.
   openLosses: Former primaries that must rejoin before data loss can be measured.
   handover: Failover or switchover in progress, if any.

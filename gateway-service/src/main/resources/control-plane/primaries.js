@@ -195,6 +195,12 @@ function matters(primary) {
         new Date(planned.at).toLocaleString() + ", scheduled by " + planned.by + (planned.reason ? ": " + planned.reason : "") + ".",
     });
   }
+  if (primary.durabilityRisks.length > 0) {
+    found.push({
+      id: "durability",
+      text: "A failover could lose acknowledged writes. " + primary.durabilityRisks.join(". ") + ".",
+    });
+  }
   if (primary.openLosses.length > 0) {
     found.push({
       id: "losses",

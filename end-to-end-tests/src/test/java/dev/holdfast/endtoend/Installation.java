@@ -73,13 +73,18 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
 
     /** Returns the single value of a query on the primary. */
     String query(String sql) throws SQLException {
-        String url = "jdbc:postgresql://%s:%d/postgres?socketTimeout=60"
-                .formatted(listener.getHostString(), listener.getPort());
-        try (Connection connection = DriverManager.getConnection(url, "holdfast", password);
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(sql)) {
             result.next();
             return result.getString(1);
         }
+    }
+
+    /** Opens a superuser session on the primary. */
+    Connection connect() throws SQLException {
+        String url = "jdbc:postgresql://%s:%d/postgres?socketTimeout=60"
+                .formatted(listener.getHostString(), listener.getPort());
+        return DriverManager.getConnection(url, "holdfast", password);
     }
 }

@@ -83,7 +83,8 @@ class PrimariesPageIT {
         return """
                 {"tableRevision": 7, "storeInContact": true, %s "regions": [], "clusters": [
                   {"id": "orders", "nodes": 3, "healthy": 3, "takingTraffic": 3, "panic": false,
-                   "primary": {"epoch": %d, "primary": "pg-1", "since": "2026-01-01T10:00:00Z", "openLosses": [], %s},
+                   "primary": {"epoch": %d, "primary": "pg-1", "since": "2026-01-01T10:00:00Z", "openLosses": [],
+                               "durabilityRisks": [], %s},
                    "members": [%s, %s, %s]}]}""".formatted(everywhere, epoch, primary, node(1), node(2), node(3));
     }
 

@@ -100,7 +100,9 @@ class ParametersOnPostgresIT {
                 .with("holdfast.agent.postgres.call-timeout", "1s")
                 .start()) {
             a.obey(1, 1, new OrderAction.Create());
-            a.sql("ALTER SYSTEM SET primary_conninfo = 'host=nowhere'");
+            Path file = a.data().resolve("postgresql.conf");
+            String original = Files.readString(file);
+            Files.writeString(file, original + "primary_conninfo = 'host=nowhere'\n");
 
             assertThat(a.api()
                             .order(a.order(1, 2, new OrderAction.Configure(GOOD)))
@@ -109,7 +111,7 @@ class ParametersOnPostgresIT {
             assertThat(parameters(a).refused()).isEmpty();
             assertThat(parameters(a).digest()).isNotEqualTo(ServerParameters.digest(GOOD));
 
-            a.sql("ALTER SYSTEM RESET primary_conninfo");
+            Files.writeString(file, original);
             a.obey(1, 2, new OrderAction.Configure(GOOD));
             assertThat(a.sql("SHOW work_mem")).isEqualTo("8MB");
             assertThat(parameters(a).digest()).isEqualTo(ServerParameters.digest(GOOD));

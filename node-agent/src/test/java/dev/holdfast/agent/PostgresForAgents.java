@@ -93,10 +93,15 @@ final class PostgresForAgents {
         return all;
     }
 
+    /** Returns the command prefix that lets root run PostgreSQL's programs; empty for other users. */
+    static List<String> withoutRoot() throws IOException {
+        return isRoot() ? List.of("unshare", "--user", "--") : List.of();
+    }
+
     /** A database system as its user makes it. */
     static void initdb(Path programs, Path data, String username, String password) throws IOException {
         Path passwordFile = Files.writeString(data.resolveSibling("password"), password);
-        List<String> command = new ArrayList<>(isRoot() ? List.of("unshare", "--user", "--") : List.of());
+        List<String> command = new ArrayList<>(withoutRoot());
         command.addAll(List.of(programs.resolve("initdb").toString(), "-D", data.toString(), "-U", username));
         command.addAll(List.of("-A", "scram-sha-256", "--pwfile", passwordFile.toString(), "--no-sync"));
         Process process = new ProcessBuilder(command)

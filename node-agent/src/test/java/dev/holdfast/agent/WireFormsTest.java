@@ -41,6 +41,7 @@ class WireFormsTest {
                 "{\"type\":\"FOLLOW\",\"upstream\":\"db-2\",\"address\":\"10.0.0.7:5432\"}",
                 "{\"type\":\"FENCE\",\"mode\":\"IMMEDIATE\"}",
                 "{\"type\":\"RESUME\"}",
+                "{\"type\":\"RESUME\",\"minimumPosition\":{\"timeline\":2,\"flushed\":\"0/5000000\"}}",
                 "{\"type\":\"SYNCHRONISE\",\"synchronous\":{\"required\":0,\"standbys\":[]}}",
                 "{\"type\":\"REINITIALISE\",\"upstream\":\"db-2\",\"address\":\"10.0.0.7:5432\"}",
                 "{\"type\":\"REINITIALISE\",\"upstream\":\"db-2\",\"address\":\"10.0.0.7:5432\",\"since\":{\"epoch\":7,\"step\":30}}",

@@ -33,6 +33,7 @@ import java.util.Set;
  * @param claimed which standbys hold every acknowledged write, at least so many of them
  * @param wanted what PostgreSQL is told to wait for
  * @param durability what acknowledged writes rely on at this moment: ASYNC while nothing but a lease bounds the primary
+ * @param durabilityRisks reasons why {@code claimed} may lack acknowledged writes; empty if there are none
  * @param lease how long the primary may go on without a controller; empty when it needs no lease
  * @param openLosses former primaries that have to come back until it is known what was lost with them
  * @param handover the failover or switchover that runs
@@ -54,6 +55,7 @@ public record PrimaryView(
         Synchronous claimed,
         Synchronous wanted,
         Durability durability,
+        List<String> durabilityRisks,
         Optional<Duration> lease,
         List<OpenLoss> openLosses,
         Optional<Handover> handover,
@@ -80,6 +82,7 @@ public record PrimaryView(
                 record.reign().claimed(),
                 record.reign().wanted(),
                 record.reign().restsOnLease() ? Durability.ASYNC : Durability.QUORUM,
+                record.drift().durabilityRisks(),
                 record.reign().lease().map(Reign.Lease::longest),
                 record.possibleLosses(),
                 record.handover(),

@@ -246,7 +246,10 @@ final class SimulatedNode {
                 throw new IllegalStateException("the simulated cluster declares no parameters");
             case Order.Restart restart -> restart(restart.id());
             case Order.Fence fence -> fence(fence.mode());
-            case Order.Resume ignored -> resume();
+            case Order.Resume resume -> {
+                resume.minimumPosition().ifPresent(this::requireNoFalseRollback);
+                resume();
+            }
             case Order.Synchronise synchronise -> synchronise(synchronise.synchronous());
             case Order.Lease lease -> takeLease(lease);
             case Order.Release ignored -> {
@@ -491,6 +494,14 @@ final class SimulatedNode {
         boolean clean = stoppedCleanly && postgres == Postgres.STOPPED;
         stopPostgres(Postgres.FENCED);
         stoppedCleanly = clean;
+    }
+
+    /** No simulated fault rolls a disk back, so a real agent must never be told to refuse this start. */
+    private void requireNoFalseRollback(Position minimum) {
+        if (role == Role.PRIMARY
+                && (timeline < minimum.timeline() || flushed < minimum.flushed().value())) {
+            throw new InvariantBroken(name + " at " + flushed + " would be taken for rolled back from " + minimum);
+        }
     }
 
     private void resume() {

@@ -76,7 +76,7 @@ final class WireForms {
             case Order.Configure configure -> Optional.of(new OrderAction.Configure(configure.parameters()));
             case Order.Restart restart -> Optional.of(new OrderAction.Restart(restart.id()));
             case Order.Fence fence -> Optional.of(new OrderAction.Fence(mode(fence.mode())));
-            case Order.Resume ignored -> Optional.of(new OrderAction.Resume());
+            case Order.Resume resume -> Optional.of(new OrderAction.Resume(resume.minimumPosition()));
             case Order.Synchronise synchronise -> Optional.of(new OrderAction.Synchronise(synchronise.synchronous()));
             case Order.Verify ignored -> Optional.of(new OrderAction.Verify());
             case Order.Lease lease -> Optional.of(new OrderAction.Lease(lease.instance(), lease.until()));

@@ -183,6 +183,9 @@ public final class FailoverDecider {
             case SUSPECTED -> {}
             case PROMOTING -> record = NodeServicing.givenUp(situation, record, events);
         }
+        if (situation.refusalToRely().isEmpty()) {
+            record = record.with(new DriftTracker(situation.with(record)).next(events));
+        }
         return situation.with(withDownSince(situation, record, events));
     }
 
@@ -286,6 +289,10 @@ public final class FailoverDecider {
                         .isPresent());
         if (!mayLose) {
             return "no acknowledged write";
+        }
+        List<String> risks = before.record().drift().durabilityRisks();
+        if (!risks.isEmpty()) {
+            return "unknown, because durability was weakened: " + String.join("; ", risks);
         }
         OptionalLong lag = new Candidates(before).lag(after.primary());
         return lag.isPresent()

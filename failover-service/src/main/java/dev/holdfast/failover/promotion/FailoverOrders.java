@@ -138,8 +138,9 @@ record FailoverOrders(Situation situation) {
             return;
         }
         lease(orders, report);
-        if (situation.reign().lease().isEmpty() || hasLease(report)) {
-            orders.add(new Order.Resume(report.node(), number()));
+        RollbackCheck rollback = new RollbackCheck(situation);
+        if ((situation.reign().lease().isEmpty() || hasLease(report)) && !rollback.mustWait()) {
+            orders.add(new Order.Resume(report.node(), number(), rollback.minimumPosition()));
         }
     }
 

@@ -158,7 +158,13 @@ enum FailoverWork {
         if (situation.isByFence() || candidate.equals(reign.primary())) {
             return next;
         }
-        boolean losesNothing = proven.isPresent() && !situation.restsOnLease();
+        boolean hasAllWal = situation
+                .endOfPrimary()
+                .filter(end -> !from.flushed().isBefore(end.flushed()))
+                .isPresent();
+        boolean losesNothing = proven.isPresent()
+                && !situation.restsOnLease()
+                && (hasAllWal || record.drift().durabilityRisks().isEmpty());
         return next.with(Losses.opened(next.record(), reign.primary(), losesNothing));
     }
 

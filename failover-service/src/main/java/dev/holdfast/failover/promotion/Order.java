@@ -1,6 +1,7 @@
 package dev.holdfast.failover.promotion;
 
 import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
@@ -64,8 +65,17 @@ public sealed interface Order {
         IMMEDIATE
     }
 
-    /** Start in place as the primary that it was. */
-    record Resume(NodeId node, OrderNumber number) implements Order {}
+    /**
+     * Start in place as the primary that it was.
+     *
+     * @param minimumPosition that its WAL must reach; see {@link RollbackCheck}
+     */
+    record Resume(NodeId node, OrderNumber number, Optional<Position> minimumPosition) implements Order {
+
+        public Resume(NodeId node, OrderNumber number) {
+            this(node, number, Optional.empty());
+        }
+    }
 
     record Synchronise(NodeId node, OrderNumber number, Synchronous synchronous) implements Order {}
 

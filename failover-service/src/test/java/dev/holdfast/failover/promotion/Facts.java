@@ -53,6 +53,9 @@ final class Facts {
     /** Likewise. */
     Optional<Lsn> replayed = Optional.empty();
 
+    /** Likewise. */
+    Duration uptime = Duration.ofSeconds(5);
+
     Facts() {
         PrimaryRecord initial = PrimaryRecord.initial(A, 1, ANY_1, now);
         record = initial.with(initial.reign().withSettings(ANY_1, ANY_1, 1));
@@ -190,7 +193,7 @@ final class Facts {
                                 replayed),
                         upstream,
                         sender,
-                        new AgentReport.Clock("1", Duration.ofSeconds(5)),
+                        new AgentReport.Clock("1", uptime),
                         exposure,
                         AgentReport.Upkeep.NONE,
                         new AgentReport.Hearing(Duration.ofMillis(100), false)));
@@ -227,6 +230,11 @@ final class Facts {
         unreachable(record.reign().primary());
         verdict = HealthStatus.UNHEALTHY;
         return this;
+    }
+
+    /** Returns the command that starts {@code a} if its WAL reaches this LSN on timeline 1. */
+    Order.Resume resume(long minimumLsn) {
+        return new Order.Resume(A, record.number(), Optional.of(new Position(1, new Lsn(minimumLsn))));
     }
 
     void pass(Duration time) {

@@ -161,13 +161,13 @@ class FailoverDeciderTest {
         Facts facts = new Facts();
         facts.policy = Facts.policy(FailoverPolicy.Durability.QUORUM, FailoverPolicy.OnCrash.RESTART);
         facts.stopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
-        assertThat(facts.decide().orders()).contains(new Order.Resume(A, facts.record.number()));
+        assertThat(facts.decide().orders()).contains(facts.resume(100));
         Facts alone = new Facts();
         alone.stopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
         alone.unreachable(B);
         FailoverDecision decision = alone.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
-        assertThat(decision.orders()).contains(new Order.Resume(A, alone.record.number()));
+        assertThat(decision.orders()).contains(alone.resume(100));
     }
 
     /** Its agent marks a primary that is down as a standby, and somebody else has started it. */
@@ -175,7 +175,7 @@ class FailoverDeciderTest {
     void makesAPrimaryOfTheStandbyThatItHasBecomeAndReplacesItWhenThatFails() {
         Facts facts = new Facts();
         facts.detached(A, 1, 100);
-        assertThat(facts.decide().orders()).contains(new Order.Resume(A, facts.record.number()));
+        assertThat(facts.decide().orders()).contains(facts.resume(100));
         for (int i = 0; i < 60; i++) {
             facts.pass(Duration.ofSeconds(1));
             facts.detached(A, 1, 100);
@@ -293,7 +293,7 @@ class FailoverDeciderTest {
         FailoverDecision decision = facts.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.REPOINTING);
         assertThat(decision.record().reign().primary()).isEqualTo(A);
-        assertThat(decision.orders()).contains(new Order.Resume(A, facts.record.number()));
+        assertThat(decision.orders()).contains(facts.resume(100));
     }
 
     /** Its agent may still be at what comes before the stop, and goes on with it unless it is called off. */

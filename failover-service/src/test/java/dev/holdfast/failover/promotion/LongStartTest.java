@@ -52,7 +52,7 @@ class LongStartTest {
         FailoverDecision first = facts.decide();
         assertThat(first.record().phase()).isEqualTo(FailoverPhase.STEADY);
         assertThat(types(first)).containsExactly(EventType.PRIMARY_STOPPED);
-        assertThat(first.orders()).contains(new Order.Resume(A, first.record().number()));
+        assertThat(first.orders()).contains(facts.resume(100));
         recover();
         assertThat(after(LIMIT.minusMillis(1)).changes()).isFalse();
 
@@ -125,11 +125,11 @@ class LongStartTest {
         facts.unreachable(C);
         assertThat(facts.decide().orders()).noneMatch(Order.Resume.class::isInstance);
 
+        facts.orphaned(B, 1, 100);
         FailoverDecision decision = after(Duration.ofMinutes(5));
 
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
-        assertThat(decision.orders())
-                .contains(new Order.Resume(A, decision.record().number()));
+        assertThat(decision.orders()).contains(facts.resume(100));
     }
 
     /** Its recovery would begin anew, for nothing. An agent that was restarted knows nothing of the log, and standbys do. */

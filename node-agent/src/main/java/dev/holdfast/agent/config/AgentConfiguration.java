@@ -9,6 +9,7 @@ import dev.holdfast.agent.order.RecordFile;
 import dev.holdfast.agent.postgres.Patience;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.supervision.DriftMonitor;
 import dev.holdfast.agent.supervision.EndOfAgent;
 import dev.holdfast.agent.supervision.Guard;
 import dev.holdfast.agent.supervision.GuardLoop;
@@ -54,6 +55,8 @@ class AgentConfiguration {
 
     /** Soon enough for what is kept for a day. */
     private static final Duration REPLACED_DATA_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration DRIFT_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration CONTROL_API_TIMEOUT = Duration.ofSeconds(5);
 
@@ -197,6 +200,14 @@ class AgentConfiguration {
             AgentSettings settings,
             LongSupplier nanoClock) {
         return new Guard(engine, desk, wakefulness, contact, settings.timings(), nanoClock);
+    }
+
+    @Bean(initMethod = "start")
+    GuardLoop driftLoop(PostgresEngine engine, OrderDesk desk, Guard guard) {
+        return new GuardLoop(
+                new DriftMonitor(engine, desk, guard)::check,
+                DRIFT_CHECK_INTERVAL,
+                Thread.ofPlatform().name("drift").factory());
     }
 
     @Bean

@@ -107,7 +107,8 @@ final class Reports {
                         record.leasedIn().map(_ -> lease.left()),
                         guard.knownEnd(),
                         known("diverged logs", () -> Optional.of(engine.diverged()))
-                                .orElse(List.of())));
+                                .orElse(List.of()),
+                        engine.drift()));
     }
 
     /** That a server has been stopped by order is told before the guard has looked again: a switchover waits for it. */

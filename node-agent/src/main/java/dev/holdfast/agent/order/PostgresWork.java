@@ -9,6 +9,7 @@ import dev.holdfast.api.agent.AgentOrder;
 import dev.holdfast.api.agent.OrderAction;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.topology.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
@@ -89,7 +90,7 @@ public final class PostgresWork implements OrderWork {
                 yield primary(engine.synchronise(synchronous));
             }
             case OrderAction.Verify _ -> primary(engine.verify(order.number()));
-            case OrderAction.Resume _ -> resume(record);
+            case OrderAction.Resume(var minimumPosition) -> resume(record, minimumPosition);
             case OrderAction.DropSlots(var names) -> primary(engine.dropSlots(names));
             case OrderAction.Configure(var parameters) -> {
                 Done done = engine.configure(
@@ -99,7 +100,7 @@ public final class PostgresWork implements OrderWork {
             }
             case OrderAction.Restart(var id) -> {
                 engine.stopToRestart(id);
-                yield resume(record);
+                yield resume(record, Optional.empty());
             }
             case OrderAction.Lease(var instance, var until) -> take(instance, until);
             case OrderAction.Release _ -> release();
@@ -149,14 +150,15 @@ public final class PostgresWork implements OrderWork {
     }
 
     /** A node that no order has given a role has the one that its data have; so has one whose promotion nobody saw the end of. */
-    private Result resume(AgentRecord record) throws PostgresException, InterruptedException {
+    private Result resume(AgentRecord record, Optional<Position> minimumPosition)
+            throws PostgresException, InterruptedException {
         boolean byData = record.assignment().isEmpty() || record.mayBePromoted();
         boolean primary = byData ? engine.isPrimaryByItsData() : record.servesAsPrimary();
         if (primary) {
             requireLease(record);
         }
         return primary
-                ? primary(engine.resumePrimary(record.assignment().flatMap(Assignment::synchronous)))
+                ? primary(engine.resumePrimary(record.assignment().flatMap(Assignment::synchronous), minimumPosition))
                 : standby(engine.resumeStandby(
                         record.assignment().flatMap(Assignment::upstream).map(Assignment.Upstream::address)));
     }

@@ -78,6 +78,7 @@ final class CommitSettings {
         Observation before = local.observe();
         String names = OwnedSettings.names(wanted);
         Optional<InForce> known = in(before);
+        recordDrift(before);
         if (known.filter(now -> OwnedSettings.names(now.synchronous()).equals(names))
                 .isPresent()) {
             inForce = known.map(now -> new InForce(wanted, now.since(), now.server()));
@@ -105,6 +106,18 @@ final class CommitSettings {
         InForce certain = settled(wanted);
         put(names);
         inForce = Optional.of(certain);
+    }
+
+    /** Detects a change from any source, such as an edit of postgresql.conf. NOBODY is written by an aborted stop. */
+    private void recordDrift(Observation seen) {
+        String actual = seen.synchronousStandbyNames();
+        inForce.filter(known -> known.server().equals(seen.startedAt()))
+                .map(known -> OwnedSettings.names(known.synchronous()))
+                .filter(expected -> !expected.equals(actual) && !actual.equals(OwnedSettings.NOBODY))
+                .ifPresent(expected -> local.drift()
+                        .record(
+                                "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'",
+                                true));
     }
 
     private InForce settled(Synchronous wanted) throws PostgresException {
@@ -159,7 +172,6 @@ final class CommitSettings {
         try (Connection canary = local.sql().connect(local.limits().stream());
                 Statement statement = canary.createStatement()) {
             statement.execute("SET synchronous_commit = on");
-            statement.execute("SET statement_timeout = 0");
             String pid = Server.ask(canary, "SELECT pg_backend_pid()").orElseThrow();
             Canary commit = new Canary(statement);
             try {

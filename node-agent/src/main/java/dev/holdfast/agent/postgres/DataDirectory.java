@@ -37,6 +37,10 @@ final class DataDirectory {
         return folder;
     }
 
+    Path ownedSettingsFile() {
+        return configuration.resolve(OwnedSettings.FILE);
+    }
+
     boolean exists() {
         return Files.exists(folder.resolve("PG_VERSION"));
     }
@@ -85,7 +89,7 @@ final class DataDirectory {
             if (settings.receiving().isPresent()) {
                 writePasswords(settings.receiving().get().passwords());
             }
-            DurableFile.writeFor(folder, configuration.resolve(OwnedSettings.FILE), settings.render());
+            DurableFile.writeFor(folder, ownedSettingsFile(), settings.render());
             Path main = configuration.resolve("postgresql.conf");
             String content = Files.readString(main);
             if (content.lines().map(String::strip).noneMatch(OwnedSettings.INCLUDE::equals)) {
@@ -148,7 +152,7 @@ final class DataDirectory {
 
     /** Whether the agent's settings on disk are these. */
     boolean hasSettings(OwnedSettings settings) throws PostgresException {
-        Path file = configuration.resolve(OwnedSettings.FILE);
+        Path file = ownedSettingsFile();
         return attempt(
                 "read the agent's settings",
                 () -> Files.exists(file) && Files.readString(file).equals(settings.render()));

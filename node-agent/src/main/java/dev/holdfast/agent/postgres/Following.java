@@ -228,9 +228,8 @@ final class Following {
             throw new PostgresException("the WAL receiver doesn't end");
         }
         // After a restart nothing is known as received; what there is shows when it has been applied.
-        boolean known = local.patience()
-                .until(local.limits().start(), () -> local.observe().endKnown());
-        if (!known) {
+        if (!ReplayWait.until(
+                local, local.limits().start(), () -> local.observe().endKnown())) {
             throw new PostgresException("it takes too long to apply the log that is there");
         }
     }
@@ -266,7 +265,7 @@ final class Following {
 
     private boolean receivesNoMore() throws PostgresException, InterruptedException {
         List<Boolean> quiet = new ArrayList<>();
-        return local.patience().until(local.limits().stream(), () -> {
+        return ReplayWait.until(local, local.limits().stream(), () -> {
             boolean none = endsNoReceiver();
             if (!none) {
                 quiet.clear();
@@ -342,9 +341,8 @@ final class Following {
     }
 
     private void awaitStreaming(Endpoint upstream) throws PostgresException, InterruptedException {
-        boolean streams = local.patience()
-                .until(local.limits().stream(), () -> local.awaitObservation().isStreamingFrom(upstream));
-        if (!streams) {
+        if (!ReplayWait.until(
+                local, local.limits().stream(), () -> local.awaitObservation().isStreamingFrom(upstream))) {
             throw new PostgresException(
                     "the standby doesn't stream from " + upstream + "; see its log: the upstream may"
                             + " have removed log that it needs, then it has to be reinitialised");
@@ -375,6 +373,15 @@ final class Following {
         TimelineHistory history = source.history(local.limits().call(), primary.timeline());
         // What was just received may be ahead of what was seen of the upstream a moment ago.
         Lsn end = source.observe(local.limits().call()).written().orElseThrow();
-        return Divergence.compare(own, new Divergence.Upstream(history, end)) == Divergence.Finding.DIVERGED;
+        boolean diverged =
+                Divergence.compare(own, new Divergence.Upstream(history, end)) == Divergence.Finding.DIVERGED;
+        if (diverged && own.timeline() == primary.timeline()) {
+            // A rewind or clone could destroy the only copy of acknowledged writes.
+            String problem = "This node is ahead of the primary on timeline " + own.timeline() + ", at LSN " + own.end()
+                    + ", so the primary may have been rolled back. Fail over, or reinitialize this node to discard its data";
+            local.drift().record(problem, false);
+            throw new PostgresException(problem);
+        }
+        return diverged;
     }
 }

@@ -62,9 +62,6 @@ final class LedgerRow {
     private static void prepare(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET synchronous_commit = on");
-            // A user's limits would cancel the wait.
-            statement.execute("SET statement_timeout = 0");
-            statement.execute("SET lock_timeout = 0");
             if (Server.ask(connection, "SELECT to_regclass('holdfast.ledger')").isEmpty()) {
                 statement.execute("CREATE SCHEMA IF NOT EXISTS holdfast");
                 statement.execute(TABLE);

@@ -27,6 +27,7 @@ final class LocalServer {
     private final EngineSettings settings;
     private final Programs programs;
     private final Patience patience;
+    private final DriftLog drift;
     private final DataDirectory data;
     private final LogDirectory log;
     private final Postmaster postmaster;
@@ -42,10 +43,11 @@ final class LocalServer {
     private record Configured(OwnedSettings settings, boolean closed) {}
 
     /** @param onExit told, on some thread, of the end of the server */
-    LocalServer(EngineSettings settings, Programs programs, Patience patience, Runnable onExit) {
+    LocalServer(EngineSettings settings, Programs programs, Patience patience, DriftLog drift, Runnable onExit) {
         this.settings = settings;
         this.programs = programs;
         this.patience = patience;
+        this.drift = drift;
         this.data = new DataDirectory(settings.data(), settings.configurationFolder());
         this.log = new LogDirectory(settings.data());
         this.postmaster = new Postmaster(settings, patience, onExit);
@@ -65,6 +67,10 @@ final class LocalServer {
 
     Patience patience() {
         return patience;
+    }
+
+    DriftLog drift() {
+        return drift;
     }
 
     DataDirectory data() {
@@ -259,9 +265,8 @@ final class LocalServer {
         // the next one.
         requireOpenDoor(limits().call());
         if (!inForce) {
-            throw new PostgresException(
-                    "primary_conninfo or synchronous_standby_names is set somewhere else, which goes" + " before "
-                            + OwnedSettings.FILE + ": look at pg_file_settings, and use ALTER SYSTEM RESET");
+            throw new PostgresException("primary_conninfo or synchronous_standby_names is overridden after "
+                    + OwnedSettings.FILE + " is included, or the configuration has an error; see pg_file_settings");
         }
     }
 
@@ -302,6 +307,20 @@ final class LocalServer {
     void configure(DataDirectory directory, OwnedSettings wanted, boolean closed) throws PostgresException {
         configured = Optional.of(new Configured(wanted, closed));
         directory.configure(wanted, settings.access().username(), settings.network(), closed);
+        removeOverrides(directory);
+    }
+
+    /** Removes what overrides the agent's settings on disk, and records it as drift. Does not reload the server. */
+    void removeOverrides(DataDirectory directory) throws PostgresException {
+        SettingOverrides overrides = new SettingOverrides(directory);
+        List<String> names = overrides.find();
+        if (!names.isEmpty()) {
+            drift.record(
+                    SettingOverrides.FILE + " overrode " + String.join(", ", names)
+                            + ", which Holdfast manages. The agent removes such entries",
+                    names.contains(SettingOverrides.SYNCHRONOUS_STANDBY_NAMES) && !directory.hasStandbySignal());
+            overrides.remove(names);
+        }
     }
 
     /** @param synchronous value of {@code synchronous_standby_names}; empty leaves the user's */

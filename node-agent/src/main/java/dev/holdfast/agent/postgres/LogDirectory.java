@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres;
 
 import dev.holdfast.model.replication.DivergedTail;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -80,6 +81,18 @@ final class LogDirectory {
     /** What is in the log from there on, up to the last record that is whole. */
     DivergedTail.Extent tail(Lsn from) throws PostgresException {
         return LogTail.read(folder, segments(), from);
+    }
+
+    /** Returns whether the WAL of a stopped server, whose last checkpoint is given, extends to the position. */
+    boolean reaches(Lsn checkpoint, Position position) throws PostgresException {
+        if (newestTimeline().orElse(0L) < position.timeline()) {
+            return false;
+        }
+        Lsn end = position.flushed();
+        // One page usually decides. The pages after a segment switch are blank, so only then is a full scan needed.
+        return !checkpoint.isBefore(end)
+                || LogTail.isWrittenUpTo(folder, segments(), end)
+                || !tail(checkpoint).end().isBefore(end);
     }
 
     /** Whether a whole record begins there. */

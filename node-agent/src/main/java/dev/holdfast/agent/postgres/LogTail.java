@@ -101,6 +101,27 @@ final class LogTail implements AutoCloseable {
                 tail -> tail.next(from.value(), Optional.empty()).isPresent());
     }
 
+    /** Returns whether the page that ends at or contains {@code end} is filled that far, possibly by part of a record. */
+    static boolean isWrittenUpTo(Path folder, List<String> segments, Lsn end) throws PostgresException {
+        return reading(folder, segments, tail -> tail.isWritten(end.value() - 1));
+    }
+
+    private boolean isWritten(long at) throws IOException {
+        if (!load(at)) {
+            return false;
+        }
+        boolean continues = (page.getShort(PAGE_FLAGS_AT) & CONTINUES_RECORD) != 0;
+        long next = headerSize() + (continues ? aligned(Integer.toUnsignedLong(page.getInt(PAGE_LEFT_AT))) : 0);
+        while (next <= offset(at)) {
+            int length = page.getInt(Math.toIntExact(next));
+            if (length < RECORD_HEADER) {
+                return false;
+            }
+            next += aligned(length);
+        }
+        return true;
+    }
+
     private interface Reading<T> {
         T of(LogTail tail) throws IOException;
     }

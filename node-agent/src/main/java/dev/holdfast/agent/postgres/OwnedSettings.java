@@ -49,8 +49,11 @@ record OwnedSettings(
     /** Of connections between servers: a cut network is noticed within about ten seconds, not after the default of two hours. */
     static final String KEEPALIVES = " keepalives_idle=3 keepalives_interval=2 keepalives_count=3";
 
-    /** In the data directory, in which the server works. */
-    static final String PASSWORD_FILE = "holdfast.pgpass";
+    /**
+     * Relative to the data directory. Base backups omit files with this prefix (PostgreSQL manual, "Backing Up the Data
+     * Directory"), so a server started from one cannot connect as this node and acknowledge commits in its place.
+     */
+    static final String PASSWORD_FILE = "pgsql_tmp.holdfast.pgpass";
 
     /** Appended to {@code postgresql.conf} once. */
     static final String INCLUDE = "include_if_exists = '" + FILE + "'";

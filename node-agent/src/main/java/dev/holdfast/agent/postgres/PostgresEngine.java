@@ -7,6 +7,7 @@ import dev.holdfast.api.agent.CheckAnswer;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.ReloadAnswer;
 import dev.holdfast.model.replication.DivergedTail;
+import dev.holdfast.model.replication.Drift;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.NodeParameters;
 import dev.holdfast.model.replication.OrderNumber;
@@ -54,13 +55,15 @@ public final class PostgresEngine {
     private final Restarts restarts;
     private final Configuring configuring;
     private final CheckQuery checks;
+    private final DurabilityAudit audit;
 
     private PostgresEngine(
             EngineSettings settings, Programs programs, Patience patience, InstantSource clock, Runnable onChange) {
         this.settings = settings;
         this.programs = programs;
         this.clock = clock;
-        this.local = new LocalServer(settings, programs, patience, onChange);
+        this.local = new LocalServer(settings, programs, patience, new DriftLog(clock, patience::now), onChange);
+        this.audit = new DurabilityAudit(local);
         this.replacement = new Replacement(settings.data());
         this.lostLog = new LostLog(settings.log().resolveSibling("diverged-tail.json"), local);
         this.lateArchiving = new LateArchiving(local, programs, replacement, clock);
@@ -262,9 +265,35 @@ public final class PostgresEngine {
         return Done.with("runs as a standby");
     }
 
-    /** Runs the server as the primary that it was, and lets clients in when its synchronous standbys have all it has. */
-    public Done resumePrimary(Optional<Synchronous> synchronous) throws PostgresException, InterruptedException {
-        return primacy.resume(synchronous);
+    /**
+     * Runs the server as the primary that it was, and lets clients in when its synchronous standbys have all it has.
+     *
+     * @throws PostgresException also if the server is stopped and its WAL ends before {@code minimumPosition}
+     */
+    public Done resumePrimary(Optional<Synchronous> synchronous, Optional<Position> minimumPosition)
+            throws PostgresException, InterruptedException {
+        return primacy.resume(synchronous, minimumPosition);
+    }
+
+    /** Returns the most recent drift, oldest first. */
+    public List<Drift> drift() {
+        return local.drift().recent();
+    }
+
+    /** Returns whether {@code postgresql.auto.conf} overrides a setting that failover depends on. */
+    public boolean hasSettingOverrides() throws PostgresException {
+        return !new SettingOverrides(local.data()).find().isEmpty();
+    }
+
+    /** Removes those overrides and reloads the running server. */
+    public void removeSettingOverrides() throws PostgresException {
+        local.removeOverrides(local.data());
+        local.sql().ask(settings.limits().call(), "SELECT pg_reload_conf()");
+    }
+
+    /** Checks a primary for weakened commit settings and foreign WAL receivers. For one thread, beside any action. */
+    public void auditDurability(Synchronous quorum) throws PostgresException {
+        audit.run(quorum);
     }
 
     /** Whether the server will be, after a restart or a reload, the primary whose commits wait for these standbys. */

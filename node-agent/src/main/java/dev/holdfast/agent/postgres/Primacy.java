@@ -2,6 +2,7 @@ package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.postgres.PostgresEngine.Done;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.Endpoint;
 import java.util.Optional;
@@ -60,8 +61,8 @@ final class Primacy {
             local.sql().ask(local.limits().call(), "SELECT pg_promote(false)");
             // Those for commits are in force already, and the others matter when the server is a standby again.
             local.configure(settings, false);
-            Observation begun = local.patience()
-                    .find(
+            Observation begun = ReplayWait.find(
+                            local,
                             local.limits().promote(),
                             () -> Optional.of(local.observe()).filter(seen -> !seen.inRecovery()))
                     .orElseThrow(() -> new PostgresException("the promotion hangs"));
@@ -89,8 +90,10 @@ final class Primacy {
      * wait for have all that this server has: after a crash it shows commits that no standby may have.
      *
      * @param synchronous empty leaves the user's setting, and lets clients in at once
+     * @param minimumPosition that the WAL of a stopped server must reach
      */
-    Done resume(Optional<Synchronous> synchronous) throws PostgresException, InterruptedException {
+    Done resume(Optional<Synchronous> synchronous, Optional<Position> minimumPosition)
+            throws PostgresException, InterruptedException {
         boolean waits =
                 synchronous.filter(settings -> !settings.claimsNothing()).isPresent();
         Optional<String> names = synchronous.map(OwnedSettings::names);
@@ -101,6 +104,9 @@ final class Primacy {
             local.stop();
         }
         if (!local.isRunning()) {
+            if (minimumPosition.isPresent()) {
+                requireWalUpTo(minimumPosition.get());
+            }
             local.configure(local.asPrimary(names), waits);
             local.data().removeStandbySignal();
             local.start();
@@ -129,6 +135,15 @@ final class Primacy {
         }
         local.apply(local.asPrimary(names), false);
         return Done.with("runs as the primary");
+    }
+
+    private void requireWalUpTo(Position position) throws PostgresException {
+        if (!local.log().reaches(local.data().control().checkpoint(), position)) {
+            String problem = "The data directory was rolled back: its WAL ends before LSN " + position
+                    + ", which a standby has flushed. The server is not started as the primary";
+            local.drift().record(problem, false);
+            throw new PostgresException(problem);
+        }
     }
 
     private static boolean followsNobody(Observation seen) {

@@ -33,6 +33,11 @@ final class Server implements AutoCloseable {
 
     private static final String OLDEST_VERSION = "14";
 
+    /** Startup options take precedence over the user's settings for the server, the database and the role. */
+    private static final String SESSION_OPTIONS = "-c default_transaction_read_only=off"
+            + " -c default_transaction_isolation=read\\ committed -c statement_timeout=0 -c lock_timeout=0"
+            + " -c idle_session_timeout=0 -c idle_in_transaction_session_timeout=0";
+
     private static final int KEPT_SESSIONS = 2;
 
     /** For a kept session to show that its server is still there. */
@@ -235,6 +240,7 @@ final class Server implements AutoCloseable {
         properties.setProperty("user", username);
         properties.setProperty("password", password);
         properties.setProperty("ApplicationName", APPLICATION);
+        properties.setProperty("options", SESSION_OPTIONS);
         long seconds = Math.max(1, answerLimit.toSeconds());
         properties.setProperty("connectTimeout", Long.toString(Math.min(seconds, CONNECT_LIMIT.toSeconds())));
         properties.setProperty("loginTimeout", Long.toString(Math.min(seconds, CONNECT_LIMIT.toSeconds())));

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,14 @@ class ConfiguringIT {
     private Configuring configuring() {
         Programs programs = new Programs(folder, new OrdinaryUser(folder, Optional.empty()));
         Patience patience = new Patience(System::nanoTime, pause -> {});
-        return new Configuring(new LocalServer(settings(), programs, patience, () -> {}), programs);
+        return new Configuring(
+                new LocalServer(
+                        settings(),
+                        programs,
+                        patience,
+                        new DriftLog(InstantSource.system(), System::nanoTime),
+                        () -> {}),
+                programs);
     }
 
     private NodeParameters told() throws PostgresException {

@@ -123,7 +123,7 @@ class LogsAndFilesTest {
                 Optional.of(OwnedSettings.names(new Synchronous(1, Set.of(new NodeId("db-3"), new NodeId("db-1"))))));
 
         assertThat(settings.render())
-                .contains("passfile=''holdfast.pgpass''")
+                .contains("passfile=''pgsql_tmp.holdfast.pgpass''")
                 .doesNotContain("secret")
                 .contains("synchronous_standby_names = 'ANY 1 (\"db-1\", \"db-3\")'")
                 .contains("primary_slot_name = 'holdfast_db_2'")

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.SlotName;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.Endpoint;
@@ -75,8 +76,22 @@ public sealed interface OrderAction {
     /** Stop PostgreSQL, end every session, and stay stopped. */
     record Fence(@NotNull FenceMode mode) implements OrderAction {}
 
-    /** Start PostgreSQL in the role it had; a primary admits clients when its synchronous standbys have all it has. */
-    record Resume() implements OrderAction {}
+    /**
+     * Start PostgreSQL in the role it had; a primary admits clients when its synchronous standbys have all it has.
+     *
+     * @param minimumPosition a stopped primary is started only if its WAL reaches this position, which a standby has flushed
+     */
+    record Resume(Optional<Position> minimumPosition) implements OrderAction {
+
+        @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field reaches the constructor as null.
+        public Resume {
+            minimumPosition = requireNonNullElse(minimumPosition, Optional.empty());
+        }
+
+        public Resume() {
+            this(Optional.empty());
+        }
+    }
 
     /** As the primary, let commits wait for these standbys from now on. */
     record Synchronise(@NotNull Synchronous synchronous) implements OrderAction {}

@@ -77,6 +77,10 @@ public enum EventType {
     PARAMETERS_REFUSED,
     /** An operator has the servers of a cluster read files anew that were edited by hand. */
     FILES_RELOADED,
+    /** An agent detected a change to its node that Holdfast did not make and that affects failover. */
+    DRIFT_DETECTED,
+    /** Drift that weakened durability has ended, and the synchronous quorum holds every acknowledged write again. */
+    DURABILITY_RESTORED,
     /** A former primary is back, and what its successor lacks of its writes is known, or never will be. */
     LOSS_DETERMINED,
     /** A former primary is back whose successor has every acknowledged write: how, and what else it had. */

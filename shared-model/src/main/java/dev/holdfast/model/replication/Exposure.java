@@ -13,8 +13,10 @@ import java.util.Optional;
  * @param knownEnd up to where it last knew the cluster's log to go: its own when it was the primary, else what its upstream
  *     last told; empty when it has heard of none
  * @param diverged the ends of the logs that were replaced here by other histories, oldest first; the newest few
+ * @param drift the most recent drift that the agent has detected since it started, oldest first
  */
-public record Exposure(Optional<Duration> lease, Optional<Lsn> knownEnd, List<DivergedTail> diverged) {
+public record Exposure(
+        Optional<Duration> lease, Optional<Lsn> knownEnd, List<DivergedTail> diverged, List<Drift> drift) {
 
     public static final Exposure NONE = new Exposure(Optional.empty(), Optional.empty(), List.of());
 
@@ -23,5 +25,11 @@ public record Exposure(Optional<Duration> lease, Optional<Lsn> knownEnd, List<Di
         lease = requireNonNullElse(lease, Optional.empty());
         knownEnd = requireNonNullElse(knownEnd, Optional.empty());
         diverged = List.copyOf(requireNonNullElse(diverged, List.of()));
+        drift = List.copyOf(requireNonNullElse(drift, List.of()));
+    }
+
+    /** Creates the exposure of a node without drift. */
+    public Exposure(Optional<Duration> lease, Optional<Lsn> knownEnd, List<DivergedTail> diverged) {
+        this(lease, knownEnd, diverged, List.of());
     }
 }

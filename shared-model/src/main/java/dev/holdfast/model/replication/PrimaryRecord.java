@@ -18,6 +18,7 @@ import java.util.Set;
  * @param notBefore until when no other failover begins by itself, after one had to be given up
  * @param servicing what is to be done to single nodes
  * @param openLosses former primaries until they are back, and it is known what their successors lack of them; oldest first
+ * @param drift what follows from changes to the nodes that Holdfast did not make
  */
 public record PrimaryRecord(
         OrderNumber number,
@@ -30,12 +31,14 @@ public record PrimaryRecord(
         List<Instant> failovers,
         Instant notBefore,
         Servicing servicing,
-        List<OpenLoss> openLosses) {
+        List<OpenLoss> openLosses,
+        DriftStatus drift) {
 
     public PrimaryRecord {
         // Absent in a document that an older version has stored.
         servicing = requireNonNullElse(servicing, Servicing.NONE);
         openLosses = List.copyOf(requireNonNullElse(openLosses, List.of()));
+        drift = requireNonNullElse(drift, DriftStatus.NONE);
         doubtful = Set.copyOf(doubtful);
         failovers = List.copyOf(failovers);
         if (blocked.isPresent() != (phase == FailoverPhase.BLOCKED)) {
@@ -55,7 +58,19 @@ public record PrimaryRecord(
             Set<NodeId> doubtful,
             List<Instant> failovers,
             Instant notBefore) {
-        this(number, phase, since, reign, handover, blocked, doubtful, failovers, notBefore, Servicing.NONE, List.of());
+        this(
+                number,
+                phase,
+                since,
+                reign,
+                handover,
+                blocked,
+                doubtful,
+                failovers,
+                notBefore,
+                Servicing.NONE,
+                List.of(),
+                DriftStatus.NONE);
     }
 
     /** The record of a cluster whose primary runs with these settings, none of which are proven yet. */
@@ -81,47 +96,136 @@ public record PrimaryRecord(
                 List.of(),
                 Instant.EPOCH,
                 Servicing.NONE,
-                List.of());
+                List.of(),
+                DriftStatus.NONE);
     }
 
     public PrimaryRecord at(OrderNumber next) {
         return new PrimaryRecord(
-                next, phase, since, reign, handover, blocked, doubtful, failovers, notBefore, servicing, openLosses);
+                next,
+                phase,
+                since,
+                reign,
+                handover,
+                blocked,
+                doubtful,
+                failovers,
+                notBefore,
+                servicing,
+                openLosses,
+                drift);
     }
 
     public PrimaryRecord in(FailoverPhase next, Instant now, Optional<Refusal> reason) {
         return new PrimaryRecord(
-                number, next, now, reign, handover, reason, doubtful, failovers, notBefore, servicing, openLosses);
+                number,
+                next,
+                now,
+                reign,
+                handover,
+                reason,
+                doubtful,
+                failovers,
+                notBefore,
+                servicing,
+                openLosses,
+                drift);
     }
 
     public PrimaryRecord with(Reign next) {
         return new PrimaryRecord(
-                number, phase, since, next, handover, blocked, doubtful, failovers, notBefore, servicing, openLosses);
+                number,
+                phase,
+                since,
+                next,
+                handover,
+                blocked,
+                doubtful,
+                failovers,
+                notBefore,
+                servicing,
+                openLosses,
+                drift);
     }
 
     public PrimaryRecord with(Optional<Handover> next) {
         return new PrimaryRecord(
-                number, phase, since, reign, next, blocked, doubtful, failovers, notBefore, servicing, openLosses);
+                number,
+                phase,
+                since,
+                reign,
+                next,
+                blocked,
+                doubtful,
+                failovers,
+                notBefore,
+                servicing,
+                openLosses,
+                drift);
     }
 
     public PrimaryRecord withDoubtful(Set<NodeId> next) {
         return new PrimaryRecord(
-                number, phase, since, reign, handover, blocked, next, failovers, notBefore, servicing, openLosses);
+                number,
+                phase,
+                since,
+                reign,
+                handover,
+                blocked,
+                next,
+                failovers,
+                notBefore,
+                servicing,
+                openLosses,
+                drift);
     }
 
     public PrimaryRecord withFailovers(List<Instant> next) {
         return new PrimaryRecord(
-                number, phase, since, reign, handover, blocked, doubtful, next, notBefore, servicing, openLosses);
+                number,
+                phase,
+                since,
+                reign,
+                handover,
+                blocked,
+                doubtful,
+                next,
+                notBefore,
+                servicing,
+                openLosses,
+                drift);
     }
 
     public PrimaryRecord withNotBefore(Instant next) {
         return new PrimaryRecord(
-                number, phase, since, reign, handover, blocked, doubtful, failovers, next, servicing, openLosses);
+                number,
+                phase,
+                since,
+                reign,
+                handover,
+                blocked,
+                doubtful,
+                failovers,
+                next,
+                servicing,
+                openLosses,
+                drift);
     }
 
     public PrimaryRecord with(Servicing next) {
         return new PrimaryRecord(
-                number, phase, since, reign, handover, blocked, doubtful, failovers, notBefore, next, openLosses);
+                number,
+                phase,
+                since,
+                reign,
+                handover,
+                blocked,
+                doubtful,
+                failovers,
+                notBefore,
+                next,
+                openLosses,
+                drift);
     }
 
     /** Those with which something acknowledged may be lost. */
@@ -131,6 +235,22 @@ public record PrimaryRecord(
 
     public PrimaryRecord withOpenLosses(List<OpenLoss> next) {
         return new PrimaryRecord(
-                number, phase, since, reign, handover, blocked, doubtful, failovers, notBefore, servicing, next);
+                number, phase, since, reign, handover, blocked, doubtful, failovers, notBefore, servicing, next, drift);
+    }
+
+    public PrimaryRecord with(DriftStatus next) {
+        return new PrimaryRecord(
+                number,
+                phase,
+                since,
+                reign,
+                handover,
+                blocked,
+                doubtful,
+                failovers,
+                notBefore,
+                servicing,
+                openLosses,
+                next);
     }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param paused of this cluster alone
  * @param scheduled the switchover that is to begin at a time
  * @param openLosses former primaries that have to come back until it is known what was lost with them
+ * @param durabilityRisks reasons why {@code claimed} may lack acknowledged writes
  */
 record PrimaryStatus(
         FailoverPhase phase,
@@ -35,13 +36,15 @@ record PrimaryStatus(
         Optional<Blocked> blocked,
         Optional<ClusterPrimary.Pause> paused,
         Optional<ScheduledSwitchover> scheduled,
-        List<NodeId> openLosses) {
+        List<NodeId> openLosses,
+        List<String> durabilityRisks) {
 
     /** @param remedy what an operator can do about it */
     record Blocked(Refusal.Code code, String reason, String remedy) {}
 
     PrimaryStatus {
         openLosses = List.copyOf(openLosses);
+        durabilityRisks = List.copyOf(durabilityRisks);
     }
 
     /** Empty while there is none, or the cluster has none by its nature. */
@@ -63,6 +66,7 @@ record PrimaryStatus(
                         .map(refusal -> new Blocked(refusal.code(), refusal.reason(), Remedy.of(refusal.code()))),
                 known.paused(),
                 known.scheduled(),
-                record.possibleLosses().stream().map(OpenLoss::former).toList());
+                record.possibleLosses().stream().map(OpenLoss::former).toList(),
+                record.drift().durabilityRisks());
     }
 }

@@ -185,7 +185,7 @@ class StatusTest {
                                 "remedy": "Find out why the primary was lost so often, then let failovers go on."},
                     "paused": {"by": "ann", "reason": "new switch"},
                     "scheduled": {"at": "2026-03-01T03:00:00Z", "from": "pg-1", "by": "bob"},
-                    "openLosses": ["pg-3"]}},
+                    "openLosses": ["pg-3"], "durabilityRisks": []}},
                   {"id": "shop"}
                 ]}""");
     }

@@ -1,0 +1,134 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+
+/** Manual changes that undermine the failover guarantee: either no write is lost, or the report says so. */
+@Tag("system")
+@ExtendWith(DefaultQuickstart.class)
+class DataLossIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final List<String> NODES = List.of("db-1", "db-2", "db-3");
+
+    private final RunningQuickstart quickstart;
+    private final DatabaseControl database;
+    private final Installation installation;
+
+    DataLossIT(RunningQuickstart quickstart) {
+        this.quickstart = quickstart;
+        this.database = quickstart.databaseControl();
+        this.installation = new Installation(
+                quickstart.gateway(),
+                quickstart.control(),
+                quickstart.database().gateway(),
+                quickstart.secret("database"));
+    }
+
+    @BeforeEach
+    void awaitHealthyCluster() throws Exception {
+        installation.awaitHealthy();
+        database.acknowledgeFailovers();
+    }
+
+    @Test
+    void reportsUnknownLossAndThenMeasuresItWhenCommitsDoNotWait() throws Exception {
+        String former = database.primaryNode();
+        execute("CREATE TABLE public.weakened (id int)");
+        execute("ALTER DATABASE postgres SET synchronous_commit = local");
+        await().until(() -> !database.primary().path("durabilityRisks").isEmpty());
+        assertThat(journal("DRIFT_DETECTED")).contains("synchronous_commit is local for database postgres");
+
+        quickstart.databaseNode(former).holdBackLog();
+        execute("INSERT INTO public.weakened SELECT generate_series(1, 100)");
+        quickstart.databaseNode(former).crash();
+        database.awaitReplaced(former, TIMEOUT);
+        installation.awaitHealthy();
+
+        assertThat(installation.query("SELECT count(*) FROM public.weakened")).isEqualTo("0");
+        assertThat(journal("FAILOVER_PROMOTING")).contains("unknown, because durability was weakened");
+        JsonNode report = database.newestReport();
+        assertThat(report.path("lost").path(0).path("transactions").asLong()).isPositive();
+
+        execute("ALTER DATABASE postgres RESET synchronous_commit");
+        await().until(() -> database.primary().path("durabilityRisks").isEmpty());
+        assertThat(journal("DURABILITY_RESTORED")).contains("has flushed all WAL");
+    }
+
+    @Test
+    void replacesAPrimaryWhoseDataDirectoryWasRolledBack() throws Exception {
+        String former = database.primaryNode();
+        Path data = quickstart.databaseNode(former).data();
+        Path snapshot = data.resolveSibling("snapshot");
+        Shell shell = new Shell(Map.of("DATA", data.toString(), "SNAPSHOT", snapshot.toString()));
+        execute("CREATE TABLE public.rolled_back (id int)");
+        execute("CHECKPOINT");
+        // Status 1 means that a file changed while it was read, which is expected of a running server.
+        shell.run("mkdir -m 700 \"$SNAPSHOT\"; { tar -C \"$DATA\" --exclude postmaster.pid -c . || [ $? = 1 ]; }"
+                + " | tar -C \"$SNAPSHOT\" -x");
+        execute("SET synchronous_commit = remote_apply; INSERT INTO public.rolled_back SELECT generate_series(1, 100)");
+        awaitRowsOnEveryNode();
+
+        List<String> standbys =
+                NODES.stream().filter(node -> !node.equals(former)).toList();
+        // Nothing may fail over or restart while the nodes go down one after the other.
+        quickstart.control().post(DatabaseControl.CLUSTER + "/failover/pause", "{\"reason\": \"test\"}");
+        for (String node : List.of(standbys.getFirst(), standbys.getLast(), former)) {
+            quickstart.takeDown(node);
+        }
+        await().until(() -> !Files.exists(data.resolve("postmaster.pid")));
+        shell.run("rm -r \"$DATA\" && mv \"$SNAPSHOT\" \"$DATA\"");
+        quickstart.control().post(DatabaseControl.CLUSTER + "/failover/resume");
+
+        // One standby is too few for a failover, and enough to start the primary.
+        quickstart.bringBack(former);
+        quickstart.bringBack(standbys.getFirst());
+        await().until(() -> journal("DRIFT_DETECTED").contains("was rolled back"));
+        quickstart.bringBack(standbys.getLast());
+
+        installation.awaitHealthy();
+        assertThat(database.primaryNode()).isNotEqualTo(former);
+        awaitRowsOnEveryNode();
+    }
+
+    private void awaitRowsOnEveryNode() {
+        for (LedgerTraffic.Server server : quickstart.database().servers().values()) {
+            Installation direct = new Installation(
+                    installation.gateway(), installation.control(), server.address(), installation.password());
+            await().ignoreExceptions()
+                    .until(() -> direct.query("SELECT count(*) FROM public.rolled_back")
+                            .equals("100"));
+        }
+    }
+
+    private String journal(String type) throws IOException, InterruptedException {
+        return quickstart.control().eventsAfter(0, type).toString();
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection = installation.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(250));
+    }
+}

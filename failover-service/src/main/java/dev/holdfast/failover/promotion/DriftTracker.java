@@ -1,0 +1,113 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.Drift;
+import dev.holdfast.model.replication.DriftStatus;
+import dev.holdfast.model.replication.Position;
+import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Journals the drift that agents report, and tracks whether it undermines the claim that the synchronous quorum holds
+ * every acknowledged write. A risk outlasts its cause until the quorum has flushed the WAL written in the meantime.
+ */
+record DriftTracker(Situation situation) {
+
+    /** Bounds the stored record. The journal has all of them. */
+    private static final int MAX_RISKS = 10;
+
+    /** Returns the next status, and adds an event for each change that an operator should know about. */
+    DriftStatus next(List<FailoverEvent> events) {
+        DriftStatus stored = situation.record().drift();
+        Map<NodeId, Instant> journaled = new HashMap<>();
+        List<Drift> causes = new ArrayList<>();
+        for (Member member : situation.snapshot().members()) {
+            NodeId node = member.id();
+            List<Drift> reported = situation
+                    .newest(node)
+                    .map(report -> report.exposure().drift())
+                    .orElse(List.of());
+            Optional<Instant> last = Optional.ofNullable(stored.journaled().get(node));
+            List<Drift> added = after(last, reported);
+            added.forEach(drift -> events.add(detected(node, drift)));
+            (added.isEmpty() ? last : Optional.of(added.getLast().detectedAt()))
+                    .ifPresent(at -> journaled.put(node, at));
+            if (node.equals(situation.primary())) {
+                reported.stream()
+                        .filter(drift -> drift.weakensDurability() && (drift.ongoing() || added.contains(drift)))
+                        .forEach(causes::add);
+            }
+        }
+        if (!causes.isEmpty()) {
+            return new DriftStatus(journaled, withCauses(stored.durabilityRisks(), causes), Optional.empty());
+        }
+        return afterCausesEnded(new DriftStatus(journaled, stored.durabilityRisks(), stored.risksEndAt()), events);
+    }
+
+    /** Compares for equality, because an agent's clock can be set back and a restarted agent reports a new list. */
+    private static List<Drift> after(Optional<Instant> last, List<Drift> reported) {
+        List<Instant> times = reported.stream().map(Drift::detectedAt).toList();
+        return reported.subList(last.map(times::indexOf).orElse(-1) + 1, reported.size());
+    }
+
+    private List<String> withCauses(List<String> risks, List<Drift> causes) {
+        List<String> all = new ArrayList<>(risks);
+        causes.forEach(drift -> all.add(describe(situation.primary(), drift)));
+        return all.stream().distinct().limit(MAX_RISKS).toList();
+    }
+
+    private DriftStatus afterCausesEnded(DriftStatus status, List<FailoverEvent> events) {
+        // A primary reports its senders only while its synchronous settings are in effect.
+        Optional<AgentReport> primary = situation
+                .freshOfEpoch(situation.primary())
+                .filter(report -> report.isPrimary() && report.sender().isPresent());
+        if (status.durabilityRisks().isEmpty() || primary.isEmpty()) {
+            return status;
+        }
+        Position current = primary.get().position();
+        Position end = status.risksEndAt()
+                .filter(position -> position.timeline() == current.timeline())
+                .orElse(current);
+        if (!quorumHasFlushed(end)) {
+            return new DriftStatus(status.journaled(), status.durabilityRisks(), Optional.of(end));
+        }
+        events.add(new FailoverEvent(
+                EventType.DURABILITY_RESTORED,
+                "The synchronous quorum has flushed all WAL written during the drift, up to LSN " + end.flushed(),
+                Map.of()));
+        return new DriftStatus(status.journaled(), List.of(), Optional.empty());
+    }
+
+    /** Uses the standbys' own reports, because the primary cannot tell a standby from another server with its name. */
+    private boolean quorumHasFlushed(Position end) {
+        Synchronous claimed = situation.reign().claimed();
+        return claimed.standbys().stream()
+                        .filter(situation::follows)
+                        .flatMap(node -> situation.fresh(node).stream())
+                        .map(AgentReport::position)
+                        .filter(position -> position.timeline() == end.timeline()
+                                && !position.flushed().isBefore(end.flushed()))
+                        .count()
+                >= claimed.required();
+    }
+
+    private static FailoverEvent detected(NodeId node, Drift drift) {
+        return new FailoverEvent(
+                EventType.DRIFT_DETECTED,
+                describe(node, drift),
+                Map.of(
+                        "node", node.value(),
+                        "detectedAt", drift.detectedAt().toString(),
+                        "weakensDurability", Boolean.toString(drift.weakensDurability())));
+    }
+
+    private static String describe(NodeId node, Drift drift) {
+        return node + ": " + drift.description();
+    }
+}

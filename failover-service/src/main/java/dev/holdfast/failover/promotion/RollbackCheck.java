@@ -1,0 +1,63 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.model.replication.Position;
+import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.topology.NodeId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a primary from starting on a data directory that was rolled back, for example to a disk snapshot.
+ *
+ * <p>A primary sends only WAL that it has flushed, so no standby can be ahead of it on its own timeline. This must be
+ * checked before the primary starts: a standby that is ahead within the same WAL segment would connect and overwrite
+ * its own copy of that segment.
+ */
+record RollbackCheck(Situation situation) {
+
+    /**
+     * Returns whether the primary must stay down until more standbys have reported their WAL positions. It could not
+     * admit clients without them anyway.
+     */
+    boolean mustWait() {
+        List<NodeId> standbys = standbys();
+        long known = standbys.stream()
+                .flatMap(node -> situation.fresh(node).stream())
+                .filter(report -> !mayReportPositionSoon(report))
+                .count();
+        return !situation.isDeclaredAsync()
+                && known < Math.min(situation.reign().claimed().required(), standbys.size());
+    }
+
+    /**
+     * A standby whose agent has just started gets time to start its server. Any other standby that is not running may
+     * need the primary first, for example to finish a rewind, so waiting for it could deadlock.
+     */
+    private boolean mayReportPositionSoon(AgentReport report) {
+        return switch (report.postgres()) {
+            case RUNNING, ABSENT, FENCED -> false;
+            case STOPPED, CRASHED, STARTING, UP ->
+                report.clock().reading().compareTo(situation.policy().timing().start()) < 0;
+        };
+    }
+
+    /** Returns the highest position that a synchronous standby has flushed on the primary's timeline, if any. */
+    Optional<Position> minimumPosition() {
+        return standbys().stream()
+                .flatMap(node -> situation.fresh(node).stream())
+                .filter(AgentReport::isConsistentStandby)
+                .map(AgentReport::position)
+                .filter(position -> position.timeline() == situation.reign().timeline())
+                .max(Comparator.comparing(Position::flushed));
+    }
+
+    /** The timeline of an unconfirmed primary is unknown, and so is the history of a node that awaits a clone. */
+    private List<NodeId> standbys() {
+        Synchronous claimed = situation.reign().confirmed() ? situation.reign().claimed() : Synchronous.NONE;
+        return situation.others().stream()
+                .filter(claimed.standbys()::contains)
+                .filter(node -> !situation.record().doubtful().contains(node))
+                .toList();
+    }
+}

@@ -1,0 +1,113 @@
+package dev.holdfast.agent.postgres;
+
+import dev.holdfast.model.replication.SlotName;
+import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.topology.DnsLabel;
+import dev.holdfast.model.topology.NodeId;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks on a primary that a commit is acknowledged only after the synchronous quorum has flushed it. Not thread-safe.
+ */
+final class DurabilityAudit {
+
+    /** Sessions can also change the setting for themselves, which no other session can see. */
+    private static final String WEAK_COMMIT_SETTINGS = """
+            SELECT string_agg(value || ' for ' || scope, ', ' ORDER BY scope) FROM (
+                SELECT reset_val AS value, 'the server' AS scope FROM pg_settings WHERE name = 'synchronous_commit'
+                UNION ALL
+                SELECT lower(split_part(entry, '=', 2)),
+                    coalesce(nullif(concat_ws(' in ', 'role ' || r.rolname, 'database ' || d.datname), ''), 'all roles')
+                FROM pg_db_role_setting AS s CROSS JOIN unnest(s.setconfig) AS entry
+                    LEFT JOIN pg_roles AS r ON r.oid = s.setrole
+                    LEFT JOIN pg_database AS d ON d.oid = s.setdatabase
+                WHERE starts_with(entry, 'synchronous_commit=')
+                LIMIT 100) AS settings
+            WHERE value NOT IN ('on', 'true', 'yes', '1', 'remote_apply')""";
+
+    private static final String SENDERS = """
+            SELECT r.pid, r.application_name, coalesce(s.slot_name::text, '') AS slot_name,
+                coalesce(host(r.client_addr), 'a Unix-domain socket') AS client
+            FROM pg_stat_replication AS r LEFT JOIN pg_replication_slots AS s ON s.active_pid = r.pid
+            WHERE r.state IN ('catchup', 'streaming')""";
+
+    private final LocalServer local;
+    private List<Sender> suspects = List.of();
+
+    DurabilityAudit(LocalServer local) {
+        this.local = local;
+    }
+
+    /** A WAL sender; {@code slot} is empty if it uses none. */
+    private record Sender(int pid, String name, String slot, String client) {
+
+        /** PostgreSQL counts every connection with a listed name, in any letter case. */
+        boolean countsToward(Synchronous quorum) {
+            return quorum.standbys().stream().map(NodeId::value).anyMatch(name::equalsIgnoreCase);
+        }
+
+        /** A slot has at most one sender, so each name that uses its own slot belongs to one server. */
+        boolean isForeign(Synchronous quorum) {
+            boolean usesOwnSlot = name.matches(DnsLabel.PATTERN) && slot.equals(SlotName.of(new NodeId(name)));
+            boolean isClone = name.equals(Server.APPLICATION);
+            return !usesOwnSlot && (countsToward(quorum) || (slot.startsWith(SlotName.PREFIX) && !isClone));
+        }
+    }
+
+    /** Records weakened settings, and terminates WAL senders that use the name or the slot of a standby. */
+    void run(Synchronous quorum) throws PostgresException {
+        if (!quorum.claimsNothing()) {
+            local.sql()
+                    .ask(local.limits().call(), WEAK_COMMIT_SETTINGS)
+                    .ifPresent(settings -> local.drift()
+                            .record(
+                                    "synchronous_commit is " + settings
+                                            + ", so commits do not wait for a standby's flush. Set it to on",
+                                    true));
+        }
+        List<Sender> previous = suspects;
+        suspects = local.sql().with(local.limits().call(), DurabilityAudit::senders).stream()
+                .filter(sender -> sender.isForeign(quorum))
+                .toList();
+        for (Sender sender : suspects) {
+            // The two views are not read atomically, so a sender that is just exiting can appear to have no slot.
+            if (previous.contains(sender)) {
+                terminate(sender, quorum);
+            }
+        }
+    }
+
+    private void terminate(Sender sender, Synchronous quorum) throws PostgresException {
+        local.drift()
+                .record(
+                        "Terminated a replication connection from " + sender.client()
+                                + " that used the name or slot of a standby (application_name \"" + sender.name()
+                                + "\", slot \"" + sender.slot() + "\"). Give that client its own name and slot",
+                        sender.countsToward(quorum));
+        local.sql()
+                .ask(
+                        local.limits().call(),
+                        "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE pid = ?",
+                        sender.pid());
+    }
+
+    private static List<Sender> senders(Connection connection) throws SQLException {
+        List<Sender> senders = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(SENDERS)) {
+            while (row.next()) {
+                senders.add(new Sender(
+                        row.getInt("pid"),
+                        row.getString("application_name"),
+                        row.getString("slot_name"),
+                        row.getString("client")));
+            }
+        }
+        return senders;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.holdfast.agent.postgres;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Waits for a step that needs the standby's startup process: a promotion, or stopping or starting the WAL receiver.
+ *
+ * <p>That process does none of these while it waits for a conflicting query, which it does for {@code
+ * max_standby_streaming_delay} (30 s by default, and possibly forever). Commits in the whole cluster can depend on the
+ * step, so such sessions are terminated instead.
+ */
+final class ReplayWait {
+
+    private static final Logger log = LoggerFactory.getLogger(ReplayWait.class);
+
+    /** Lets short queries finish. */
+    private static final Duration GRACE_PERIOD = Duration.ofMillis(500);
+
+    /** Only a lock conflict shows its holder, and only in pg_locks: pg_blocking_pids ignores the startup process. */
+    private static final String TERMINATE_CONFLICTING_SESSIONS = """
+            SELECT string_agg(reader.pid::text, ', ') FILTER (WHERE pg_terminate_backend(reader.pid))
+            FROM pg_stat_activity AS startup, pg_stat_activity AS reader
+            WHERE startup.backend_type = 'startup' AND reader.backend_type = 'client backend'
+                AND reader.xact_start IS NOT NULL AND reader.application_name <> ?
+                AND (startup.wait_event IN ('RecoveryConflictSnapshot', 'RecoveryConflictTablespace', 'BufferPin')
+                    OR startup.wait_event_type = 'Lock' AND EXISTS (
+                        SELECT FROM pg_locks AS wanted JOIN pg_locks AS held USING (database, relation)
+                        WHERE wanted.pid = startup.pid AND NOT wanted.granted AND held.pid = reader.pid AND held.granted))""";
+
+    private ReplayWait() {}
+
+    /** Returns the first result of the search, or empty after the timeout. */
+    static <T> Optional<T> find(LocalServer local, Duration timeout, Patience.Search<T> search)
+            throws PostgresException, InterruptedException {
+        long start = local.patience().now();
+        return local.patience().find(timeout, () -> {
+            Optional<T> found = search.find();
+            if (found.isEmpty() && local.patience().now() - start >= GRACE_PERIOD.toNanos()) {
+                local.sql()
+                        .ask(local.limits().call(), TERMINATE_CONFLICTING_SESSIONS, Server.APPLICATION)
+                        .ifPresent(pids -> log.warn("Terminated sessions that blocked WAL replay: PID {}", pids));
+            }
+            return found;
+        });
+    }
+
+    /** Returns whether the condition held before the timeout. */
+    static boolean until(LocalServer local, Duration timeout, Patience.Condition condition)
+            throws PostgresException, InterruptedException {
+        return find(local, timeout, () -> condition.holds() ? Optional.of(true) : Optional.empty())
+                .isPresent();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.holdfast.agent.postgres;
+
+import dev.holdfast.agent.disk.DurableFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds and removes entries in {@code postgresql.auto.conf} that override the settings on which failover depends. They
+ * come from {@code ALTER SYSTEM}, {@code pg_basebackup -R} and restore tools. The file is edited directly, because the
+ * server may be stopped.
+ */
+final class SettingOverrides {
+
+    static final String FILE = "postgresql.auto.conf";
+
+    static final String SYNCHRONOUS_STANDBY_NAMES = "synchronous_standby_names";
+
+    private static final String RESTORE_COMMAND = "restore_command";
+
+    private static final Set<String> PROTECTED = Set.of(
+            "hot_standby",
+            "primary_conninfo",
+            "primary_slot_name",
+            "recovery_target_timeline",
+            "restart_after_crash",
+            RESTORE_COMMAND,
+            SYNCHRONOUS_STANDBY_NAMES,
+            "wal_log_hints");
+
+    private final DataDirectory data;
+
+    SettingOverrides(DataDirectory data) {
+        this.data = data;
+    }
+
+    /** Returns the names of the overridden settings. Values are left out, because they can contain passwords. */
+    List<String> find() throws PostgresException {
+        try {
+            Set<String> owned = ownedNames();
+            return lines(data.folder().resolve(FILE)).stream()
+                    .map(SettingOverrides::name)
+                    .filter(owned::contains)
+                    .distinct()
+                    .toList();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read the configuration of " + data.folder() + ": " + e, e);
+        }
+    }
+
+    /** Removes the entries for these settings. A running server needs a reload afterward. */
+    void remove(List<String> names) throws PostgresException {
+        Path file = data.folder().resolve(FILE);
+        try {
+            List<String> kept = new ArrayList<>(Files.readAllLines(file));
+            kept.removeIf(line -> names.contains(name(line)));
+            DurableFile.edit(file, kept.stream().map(line -> line + "\n").collect(Collectors.joining()));
+        } catch (IOException e) {
+            throw new PostgresException("Cannot remove " + names + " from " + file + ": " + e, e);
+        }
+    }
+
+    /** A setting is the user's until the agent has written it, as in a server that is being adopted. */
+    private Set<String> ownedNames() throws IOException {
+        return lines(data.ownedSettingsFile()).stream()
+                .map(SettingOverrides::name)
+                .filter(PROTECTED::contains)
+                // A restored backup needs the archive to become consistent.
+                .filter(name -> !(name.equals(RESTORE_COMMAND) && data.isFreshCopy()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Only names are read from these lines, so the file may be in any encoding that extends ASCII. */
+    private static List<String> lines(Path file) throws IOException {
+        return Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
+    }
+
+    /** Names are case-insensitive, and the equals sign is optional. */
+    private static String name(String line) {
+        return line.strip().split("[\\s=']", 2)[0].toLowerCase(Locale.ROOT);
+    }
+}

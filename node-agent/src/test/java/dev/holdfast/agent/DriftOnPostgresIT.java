@@ -1,0 +1,288 @@
+package dev.holdfast.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.api.agent.OrderAction;
+import dev.holdfast.api.agent.OrderAnswer;
+import dev.holdfast.api.agent.OrderOutcome;
+import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.model.replication.Drift;
+import dev.holdfast.model.replication.Position;
+import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.testing.FreePort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes that operators, tools and applications make to a primary and its synchronous standby. */
+@Tag("system")
+class DriftOnPostgresIT {
+
+    private static final String QUORUM_NAMES = "ANY 1 (\"db-2\")";
+
+    @TempDir
+    private Path folder;
+
+    private Path programs;
+    private AgentUnderTest primary;
+    private AgentUnderTest standby;
+    private Synchronous quorum;
+
+    @BeforeEach
+    void startCluster() throws Exception {
+        programs = PostgresForAgents.installedOrSkip();
+        primary = new AgentUnderTest("db-1", folder, programs)
+                .with("holdfast.agent.postgres.stream-timeout", "10s")
+                .start();
+        standby = new AgentUnderTest("db-2", folder, programs)
+                .with("holdfast.agent.postgres.parameters.max_standby_streaming_delay", "-1")
+                .start();
+        quorum = new Synchronous(1, Set.of(standby.node));
+        primary.obey(1, 1, new OrderAction.Create());
+        standby.obey(1, 1, primary.followed());
+        primary.obey(1, 2, new OrderAction.Synchronise(quorum));
+        primary.sql("CREATE TABLE orders AS SELECT 0 AS id");
+    }
+
+    @AfterEach
+    void stopCluster() throws IOException {
+        for (AgentUnderTest node : new AgentUnderTest[] {primary, standby}) {
+            if (node != null) {
+                node.close();
+            }
+        }
+    }
+
+    @Test
+    void restoresManagedSettingsAndKeepsTheUsersOwn() throws Exception {
+        primary.sql("ALTER SYSTEM SET work_mem = '7MB'");
+        primary.sql("ALTER SYSTEM SET synchronous_standby_names = ''");
+        primary.sql("SELECT pg_reload_conf()");
+
+        assertThat(awaitDrift(primary, "overrode synchronous_standby_names").weakensDurability())
+                .isTrue();
+        await().until(() -> primary.sql("SHOW synchronous_standby_names").equals(QUORUM_NAMES));
+        assertThat(primary.data().resolve("postgresql.auto.conf"))
+                .content()
+                .contains("work_mem")
+                .doesNotContain("synchronous_standby_names");
+
+        Files.writeString(
+                standby.data().resolve("postgresql.auto.conf"),
+                "Primary_Conninfo 'host=127.0.0.1 port=1 password=hidden'\n",
+                StandardOpenOption.APPEND);
+        standby.obey(2, 3, new OrderAction.Detach());
+
+        Drift drift = awaitDrift(standby, "overrode primary_conninfo");
+        assertThat(drift.description()).doesNotContain("hidden");
+        assertThat(drift.weakensDurability()).isFalse();
+    }
+
+    @Test
+    void reportsSettingsThatItCannotRestore() throws Exception {
+        primary.sql("CREATE ROLE shop");
+        primary.sql("ALTER ROLE shop IN DATABASE postgres SET synchronous_commit = off");
+        primary.sql("ALTER SYSTEM SET synchronous_commit = local");
+        Files.writeString(
+                primary.data().resolve("postgresql.conf"),
+                "synchronous_standby_names = ''\n",
+                StandardOpenOption.APPEND);
+        primary.sql("SELECT pg_reload_conf()");
+
+        assertThat(awaitDrift(primary, "off for role shop in database postgres, local for the server")
+                        .weakensDurability())
+                .isTrue();
+        await().until(() -> primary.report().sender().isEmpty());
+        assertThat(send(primary, 1, 2, new OrderAction.Synchronise(quorum)).outcome())
+                .isEqualTo(OrderOutcome.FAILED);
+        assertThat(awaitDrift(primary, "synchronous_standby_names was changed").weakensDurability())
+                .isTrue();
+    }
+
+    @Test
+    void aBaseBackupOfAStandbyCannotConnectInItsPlace() throws Exception {
+        Path copy = folder.resolve("copy");
+        assertThat(run("pg_basebackup", "-D", copy.toString(), "-c", "fast", "-d", connection(standby))
+                        .waitFor())
+                .isZero();
+        standby.obey(2, 3, new OrderAction.Detach());
+
+        Process server = run("postgres", "-D", copy.toString(), "-p", Integer.toString(FreePort.find()));
+        try {
+            await().until(() -> Files.readString(folder.resolve("postgres.log")).contains("no password supplied"));
+            assertThat(primary.sql("SELECT count(*) FROM pg_stat_replication")).isEqualTo("0");
+        } finally {
+            AgentUnderTest.signal("QUIT", Long.toString(server.pid()));
+            server.waitFor();
+        }
+    }
+
+    @Test
+    void terminatesAnotherReceiverWithAStandbysNameAndLeavesOthersAlone() throws Exception {
+        Process archiver = receiveWal("archiver");
+        Process impostor = receiveWal("DB-2");
+        try {
+            assertThat(awaitDrift(primary, "application_name \"DB-2\"").weakensDurability())
+                    .isTrue();
+            await().until(() -> !impostor.isAlive());
+            assertThat(archiver.isAlive()).isTrue();
+            assertThat(primary.report().exposure().drift()).hasSize(1);
+        } finally {
+            archiver.destroyForcibly().waitFor();
+            impostor.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void doesNotStartARolledBackPrimaryOrRewindTheStandbyThatIsAhead() throws Exception {
+        Path snapshot = folder.resolve("snapshot");
+        crashPrimary();
+        assertThat(new ProcessBuilder("cp", "-a", primary.data().toString(), snapshot.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        primary.obey(1, 3, resumeAtStandbysPosition());
+        primary.sql("INSERT INTO orders SELECT generate_series(1, 100)");
+        // After a segment switch the standby's position lies behind blank pages, which is no sign of a rollback.
+        primary.sql("SELECT pg_switch_wal()");
+        await().until(() -> standby.report().position().equals(primary.report().position()));
+        crashPrimary();
+        primary.obey(1, 4, resumeAtStandbysPosition());
+
+        crashPrimary();
+        FileTree.delete(primary.data());
+        Files.move(snapshot, primary.data());
+        OrderAnswer resumed = send(primary, 1, 5, resumeAtStandbysPosition());
+
+        assertThat(resumed.outcome()).isEqualTo(OrderOutcome.FAILED);
+        awaitDrift(primary, "was rolled back");
+        assertThat(primary.report().state()).isEqualTo(PostgresState.CRASHED);
+
+        // Without a position the server starts, as it does when an operator starts it.
+        send(primary, 1, 6, new OrderAction.Resume());
+        OrderAnswer followed = send(standby, 1, 7, primary.followed());
+
+        assertThat(followed.detail()).contains("ahead of the primary");
+        assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("101");
+    }
+
+    @Test
+    void promotesAStandbyWhoseReplayWaitsForALock() throws Exception {
+        promoteDuringConflict("ALTER TABLE orders ADD note text");
+    }
+
+    @Test
+    void promotesAStandbyWhoseReplayWaitsForASnapshot() throws Exception {
+        promoteDuringConflict("DELETE FROM orders", "VACUUM (TRUNCATE off) orders");
+    }
+
+    @Test
+    void worksUnderRestrictiveSessionDefaults() throws Exception {
+        primary.sql("""
+                ALTER DATABASE postgres SET default_transaction_read_only = on;
+                ALTER DATABASE postgres SET default_transaction_isolation = serializable;
+                ALTER DATABASE postgres SET idle_session_timeout = '500ms'""");
+        primary.obey(1, 3, new OrderAction.Verify());
+
+        standby.obey(1, 4, new OrderAction.Restart("new-sessions"));
+        standby.obey(2, 5, new OrderAction.Detach());
+        standby.obey(2, 6, new OrderAction.Promote(Synchronous.NONE));
+        standby.obey(2, 7, new OrderAction.Verify());
+    }
+
+    private void promoteDuringConflict(String... conflicting) throws Exception {
+        await().ignoreExceptions().until(() -> standby.sql("TABLE orders").equals("0"));
+        try (Connection reader = standby.connect();
+                Statement query = reader.createStatement();
+                Connection idle = standby.connect()) {
+            query.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE orders");
+            for (String sql : conflicting) {
+                primary.sql(sql);
+            }
+            primary.sql("INSERT INTO orders VALUES (7)");
+
+            standby.obey(2, 3, new OrderAction.Detach());
+            standby.obey(2, 4, new OrderAction.Promote(Synchronous.NONE));
+
+            assertThat(standby.sql("SELECT max(id) FROM orders")).isEqualTo("7");
+            assertThat(reader.isValid(5)).isFalse();
+            assertThat(idle.isValid(5)).isTrue();
+        }
+    }
+
+    private void crashPrimary() throws IOException {
+        primary.signal("QUIT");
+        await().until(() -> primary.report().state() == PostgresState.CRASHED
+                && Files.exists(primary.data().resolve("standby.signal")));
+    }
+
+    private OrderAction resumeAtStandbysPosition() {
+        Optional<Position> position = standby.report().position();
+        assertThat(position).isPresent();
+        return new OrderAction.Resume(position);
+    }
+
+    private static OrderAnswer send(AgentUnderTest node, long epoch, long step, OrderAction action) {
+        return node.api().order(node.order(epoch, step, action));
+    }
+
+    private static Drift awaitDrift(AgentUnderTest node, String text) {
+        return await().until(
+                        () -> node.report().exposure().drift().stream()
+                                .filter(drift -> drift.description().contains(text))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(Duration.ofSeconds(60));
+    }
+
+    private Process receiveWal(String name) throws IOException {
+        Path directory = Files.createDirectory(folder.resolve(name + "-wal"));
+        return run(
+                "pg_receivewal",
+                "--synchronous",
+                "--no-loop",
+                "-D",
+                directory.toString(),
+                "-d",
+                connection(primary) + " application_name=" + name);
+    }
+
+    private static String connection(AgentUnderTest node) {
+        return "host=127.0.0.1 port=" + node.port + " user=" + AgentUnderTest.USER;
+    }
+
+    /** Starts a PostgreSQL program that logs to PROGRAM.log. Only client programs get the password. */
+    private Process run(String program, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(PostgresForAgents.withoutRoot());
+        command.add(programs.resolve(program).toString());
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve(program + ".log").toFile()));
+        if (!program.equals("postgres")) {
+            builder.environment().put("PGPASSWORD", AgentUnderTest.PASSWORD);
+        }
+        return builder.start();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.holdfast.model.replication;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.topology.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The stored consequences of {@link Drift} in a cluster.
+ *
+ * @param journaled for each node, {@link Drift#detectedAt()} of the last drift that is in the journal
+ * @param durabilityRisks reasons why the synchronous quorum may lack acknowledged writes; empty if there are none
+ * @param risksEndAt the primary's WAL position after the causes had ended; the risks end when the quorum has flushed it
+ */
+public record DriftStatus(Map<NodeId, Instant> journaled, List<String> durabilityRisks, Optional<Position> risksEndAt) {
+
+    public static final DriftStatus NONE = new DriftStatus(Map.of(), List.of(), Optional.empty());
+
+    @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field reaches the constructor as null.
+    public DriftStatus {
+        journaled = Map.copyOf(journaled);
+        durabilityRisks = List.copyOf(durabilityRisks);
+        risksEndAt = requireNonNullElse(risksEndAt, Optional.empty());
+    }
+}
