@@ -87,20 +87,19 @@ class DataLossIT {
 
         List<String> standbys =
                 NODES.stream().filter(node -> !node.equals(former)).toList();
-        // Nothing may fail over or restart while the nodes go down one after the other.
+        // The pause makes the controller try to restart the primary, where it could otherwise just replace it.
         quickstart.control().post(DatabaseControl.CLUSTER + "/failover/pause", "{\"reason\": \"test\"}");
         for (String node : List.of(standbys.getFirst(), standbys.getLast(), former)) {
             quickstart.takeDown(node);
         }
         await().until(() -> !Files.exists(data.resolve("postmaster.pid")));
         shell.run("rm -r \"$DATA\" && mv \"$SNAPSHOT\" \"$DATA\"");
-        quickstart.control().post(DatabaseControl.CLUSTER + "/failover/resume");
+        for (String node : List.of(former, standbys.getFirst(), standbys.getLast())) {
+            quickstart.bringBack(node);
+        }
 
-        // One standby is too few for a failover, and enough to start the primary.
-        quickstart.bringBack(former);
-        quickstart.bringBack(standbys.getFirst());
         await().until(() -> journal("DRIFT_DETECTED").contains("was rolled back"));
-        quickstart.bringBack(standbys.getLast());
+        quickstart.control().post(DatabaseControl.CLUSTER + "/failover/resume");
 
         installation.awaitHealthy();
         assertThat(database.primaryNode()).isNotEqualTo(former);

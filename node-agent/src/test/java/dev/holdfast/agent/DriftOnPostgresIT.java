@@ -12,6 +12,7 @@ import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -85,17 +86,24 @@ class DriftOnPostgresIT {
 
         Files.writeString(
                 standby.data().resolve("postgresql.auto.conf"),
-                "Primary_Conninfo 'host=127.0.0.1 port=1 password=hidden'\n",
+                "# Caf\u00e9\nPrimary_Conninfo 'host=127.0.0.1 port=1 password=hidden'\n",
+                StandardCharsets.ISO_8859_1,
                 StandardOpenOption.APPEND);
         standby.obey(2, 3, new OrderAction.Detach());
 
         Drift drift = awaitDrift(standby, "overrode primary_conninfo");
         assertThat(drift.description()).doesNotContain("hidden");
         assertThat(drift.weakensDurability()).isFalse();
+        assertThat(standby.data().resolve("postgresql.auto.conf"))
+                .content(StandardCharsets.ISO_8859_1)
+                .endsWith("# Caf\u00e9\n");
     }
 
     @Test
     void reportsSettingsThatItCannotRestore() throws Exception {
+        // This hides the server's value from the agent's new sessions.
+        primary.sql("ALTER DATABASE postgres SET synchronous_commit = on");
+        primary.obey(1, 3, new OrderAction.Restart("new-sessions"));
         primary.sql("CREATE ROLE shop");
         primary.sql("ALTER ROLE shop IN DATABASE postgres SET synchronous_commit = off");
         primary.sql("ALTER SYSTEM SET synchronous_commit = local");
@@ -109,7 +117,7 @@ class DriftOnPostgresIT {
                         .weakensDurability())
                 .isTrue();
         await().until(() -> primary.report().sender().isEmpty());
-        assertThat(send(primary, 1, 2, new OrderAction.Synchronise(quorum)).outcome())
+        assertThat(send(primary, 1, 4, new OrderAction.Synchronise(quorum)).outcome())
                 .isEqualTo(OrderOutcome.FAILED);
         assertThat(awaitDrift(primary, "synchronous_standby_names was changed").weakensDurability())
                 .isTrue();

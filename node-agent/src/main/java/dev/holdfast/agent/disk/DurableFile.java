@@ -33,25 +33,30 @@ public final class DurableFile {
 
     /** The same for whoever owns another file or folder. */
     public static void writeFor(Path owned, Path file, String content) throws IOException {
-        Path draft = draft(file, content);
+        Path draft = draft(file, content.getBytes(StandardCharsets.UTF_8));
         giveToOwnerOf(owned, draft);
         rename(draft, file);
     }
 
     /** The same for a file of somebody else's, which keeps its owner and its rights. */
     public static void edit(Path file, String content) throws IOException {
+        edit(file, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Like {@link #edit(Path, String)}, for a file whose encoding is unknown. */
+    public static void edit(Path file, byte[] content) throws IOException {
         Path draft = draft(file, content);
         Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(file));
         giveToOwnerOf(file, draft);
         rename(draft, file);
     }
 
-    private static Path draft(Path file, String content) throws IOException {
+    private static Path draft(Path file, byte[] content) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(draft);
         try (FileChannel channel =
                 FileChannel.open(draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OWNER_ONLY)) {
-            ByteBuffer bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8));
+            ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }

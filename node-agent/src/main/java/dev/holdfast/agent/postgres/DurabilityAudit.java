@@ -16,18 +16,24 @@ import java.util.List;
  */
 final class DurabilityAudit {
 
-    /** Sessions can also change the setting for themselves, which no other session can see. */
+    /**
+     * A setting for the agent's role or database hides the server's value from pg_settings, so the files are read too.
+     * Sessions can also change the setting for themselves, which no other session can see.
+     */
     private static final String WEAK_COMMIT_SETTINGS = """
-            SELECT string_agg(value || ' for ' || scope, ', ' ORDER BY scope) FROM (
-                SELECT reset_val AS value, 'the server' AS scope FROM pg_settings WHERE name = 'synchronous_commit'
-                UNION ALL
+            SELECT left(string_agg(value || ' for ' || scope, ', ' ORDER BY scope), 500) FROM (
+                SELECT reset_val AS value, 'the server' AS scope FROM pg_settings
+                WHERE name = 'synchronous_commit' AND source IN ('configuration file', 'command line')
+                UNION
+                SELECT lower(setting), 'the server' FROM pg_file_settings
+                WHERE lower(name) = 'synchronous_commit' AND applied
+                UNION
                 SELECT lower(split_part(entry, '=', 2)),
                     coalesce(nullif(concat_ws(' in ', 'role ' || r.rolname, 'database ' || d.datname), ''), 'all roles')
                 FROM pg_db_role_setting AS s CROSS JOIN unnest(s.setconfig) AS entry
                     LEFT JOIN pg_roles AS r ON r.oid = s.setrole
                     LEFT JOIN pg_database AS d ON d.oid = s.setdatabase
-                WHERE starts_with(entry, 'synchronous_commit=')
-                LIMIT 100) AS settings
+                WHERE starts_with(entry, 'synchronous_commit=')) AS settings
             WHERE value NOT IN ('on', 'true', 'yes', '1', 'remote_apply')""";
 
     private static final String SENDERS = """

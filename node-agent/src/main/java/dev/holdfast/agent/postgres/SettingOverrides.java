@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -58,9 +57,11 @@ final class SettingOverrides {
     void remove(List<String> names) throws PostgresException {
         Path file = data.folder().resolve(FILE);
         try {
-            List<String> kept = new ArrayList<>(Files.readAllLines(file));
-            kept.removeIf(line -> names.contains(name(line)));
-            DurableFile.edit(file, kept.stream().map(line -> line + "\n").collect(Collectors.joining()));
+            String kept = lines(file).stream()
+                    .filter(line -> !names.contains(name(line)))
+                    .map(line -> line + "\n")
+                    .collect(Collectors.joining());
+            DurableFile.edit(file, kept.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             throw new PostgresException("Cannot remove " + names + " from " + file + ": " + e, e);
         }
@@ -76,7 +77,7 @@ final class SettingOverrides {
                 .collect(Collectors.toSet());
     }
 
-    /** Only names are read from these lines, so the file may be in any encoding that extends ASCII. */
+    /** Maps each byte to one character, which preserves values in any encoding. */
     private static List<String> lines(Path file) throws IOException {
         return Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
     }
