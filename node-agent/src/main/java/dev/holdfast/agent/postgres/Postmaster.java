@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,7 @@ final class Postmaster {
     private final Patience patience;
     private final Runnable onExit;
     private final PidFile pidFile;
-    private volatile @Nullable ProcessHandle known;
+    private final AtomicReference<@Nullable ProcessHandle> known = new AtomicReference<>();
 
     /** @param onExit told, on some thread, of the end of the process */
     Postmaster(EngineSettings settings, Patience patience, Runnable onExit) {
@@ -90,7 +91,7 @@ final class Postmaster {
                     .redirectOutput(
                             ProcessBuilder.Redirect.appendTo(settings.log().toFile()))
                     .start();
-            known = process.toHandle();
+            known.set(process.toHandle());
             // Nobody waits for it: the listener is told on the thread that notices the end.
             CompletableFuture<Void> _ = process.onExit().thenRun(onExit);
         } catch (IOException e) {
@@ -104,12 +105,13 @@ final class Postmaster {
 
     /** Whoever runs in the data directory, also when another has started it. */
     Optional<ProcessHandle> process() {
-        ProcessHandle process = known;
+        ProcessHandle process = known.get();
         if (process != null && ServerFamily.isAlive(process)) {
             return Optional.of(process);
         }
         Optional<ProcessHandle> found = pidFile.process().flatMap(pid -> ServerFamily.member(pid, settings.data()));
-        known = found.orElse(null);
+        // Another thread may just have started a server that has not written its PID file yet.
+        known.compareAndSet(process, found.orElse(null));
         found.ifPresent(this::tellOfEnd);
         return found;
     }
