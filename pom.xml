@@ -66,7 +66,8 @@
 
     <!-- Test JVMs are short-lived and share few cores, so C2 and a concurrent collector cost more than they save. -->
     <tests.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</tests.jit>
-    <tests.jvm>${tests.jit} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</tests.jvm>
+    <!-- Verifying the bytecode of thousands of library classes in every test JVM adds only startup time. -->
+    <tests.jvm>${tests.jit} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</tests.jvm>
     <spring-boot.aot.jvmArguments>-XX:TieredStopAtLevel=1</spring-boot.aot.jvmArguments>
 
     <!-- Test selection; the profiles named-it and system change it. See CONTRIBUTING.md. -->

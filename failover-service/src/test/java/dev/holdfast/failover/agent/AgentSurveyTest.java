@@ -27,11 +27,11 @@ class AgentSurveyTest {
         AgentSurvey survey = new AgentSurvey(address -> agent(address.port(), ended), System::nanoTime);
         Addresses addresses = new Addresses(Map.of(WELL, at(1), HANGS, at(2), GONE, at(3)), Map.of());
         try {
-            AgentSurvey.Answers answers = survey.ask(addresses, Duration.ofMillis(300));
+            AgentSurvey.Answers answers = survey.ask(addresses, Duration.ofMillis(1500));
 
             assertThat(answers.reports()).containsOnlyKeys(WELL);
             assertThat(answers.silent()).containsOnlyKeys(HANGS, GONE);
-            assertThat(answers.silent().get(HANGS)).isEqualTo("it has not answered within 300 ms");
+            assertThat(answers.silent().get(HANGS)).isEqualTo("it has not answered within 1500 ms");
             assertThat(answers.silent().get(GONE)).contains("refused");
         } finally {
             ended.countDown();

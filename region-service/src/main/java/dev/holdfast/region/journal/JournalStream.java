@@ -64,7 +64,12 @@ final class JournalStream {
     void end() {
         if (ended.getCount() > 0) {
             ended.countDown();
-            emitter.complete();
+            try {
+                emitter.complete();
+            } catch (IllegalStateException e) {
+                // Tomcat has already ended the response, because the client disconnected.
+                log.debug("The journal stream had already ended", e);
+            }
         }
     }
 

@@ -49,7 +49,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** EndpointSlices in a Kubernetes API that keeps what it is given, and tells of it. */
-@EnableKubernetesMockClient(crud = true)
+@EnableKubernetesMockClient(crud = true, https = false)
 class DiscoveryTest {
 
     private static final ClusterId SHOP = new ClusterId("shop");

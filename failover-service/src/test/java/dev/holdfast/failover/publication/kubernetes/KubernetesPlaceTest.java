@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Services and EndpointSlices in a Kubernetes API that keeps what it is given, versions included. */
-@EnableKubernetesMockClient(crud = true)
+@EnableKubernetesMockClient(crud = true, https = false)
 class KubernetesPlaceTest {
 
     private static final Publication.Kubernetes DECLARED =
