@@ -792,6 +792,70 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "failover-service"
+  /api/v1/clusters/{id}/failover/degrade:
+    post:
+      tags:
+      - "Failover"
+      summary: "Restore writes without a standby"
+      description: "Lets a primary whose commits wait for a missing standby acknowledge them alone. Quorum durability and automatic failover resume when a standby has caught up. Requires the scope `admin`."
+      operationId: "degradeDurability"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DegradeRequest"
+            example:
+              reason: "Both standbys are lost"
+        required: true
+      responses:
+        "200":
+          description: "Dry run: the resulting primary state"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "202":
+          description: "Accepted; poll the URL in Location for progress"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PrimaryView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          content:
+            application/problem+json: {}
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
   /api/v1/clusters/{id}/failover/pause:
     post:
       tags:
@@ -1204,6 +1268,40 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PublicationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "failover-service"
+  /api/v1/clusters/{id}/readiness:
+    get:
+      tags:
+      - "Failover"
+      summary: "Get failover readiness"
+      description: "Queries every agent and reports whether a failover would succeed now, and what could be lost."
+      operationId: "getFailoverReadiness"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Cluster ID."
+        example: "db"
+      responses:
+        "200":
+          description: "OK"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FailoverReadiness"
         "400":
           $ref: "#/components/responses/Problem400"
         "401":
@@ -2870,6 +2968,8 @@ paths:
             - "FILES_RELOADED"
             - "DRIFT_DETECTED"
             - "DURABILITY_RESTORED"
+            - "DURABILITY_DEGRADED"
+            - "READINESS_CHANGED"
             - "LOSS_DETERMINED"
             - "FORMER_PRIMARY_REJOINED"
             - "CONSISTENCY_CHECKED"
@@ -3059,6 +3159,8 @@ paths:
             - "FILES_RELOADED"
             - "DRIFT_DETECTED"
             - "DURABILITY_RESTORED"
+            - "DURABILITY_DEGRADED"
+            - "READINESS_CHANGED"
             - "LOSS_DETERMINED"
             - "FORMER_PRIMARY_REJOINED"
             - "CONSISTENCY_CHECKED"
@@ -5772,6 +5874,17 @@ components:
       required:
       - "image"
       - "port"
+    DegradeRequest:
+      type: "object"
+      properties:
+        reason:
+          type: "string"
+          maxLength: 1000
+          minLength: 0
+          pattern: "[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]*"
+          description: "Reason, recorded in the journal."
+      required:
+      - "reason"
     DeploymentActionRequest:
       type: "object"
       properties:
@@ -5932,7 +6045,7 @@ components:
           format: "int32"
           maximum: 1000
           minimum: 0
-          description: "Consecutive connection failures, timeouts or 502, 503 and 504 responses that eject a node. 0 disables ejection. Defaults to `5`."
+          description: "Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504 responses to requests that another node then served. 0 disables ejection. Defaults to `5`."
         failurePercent:
           type: "integer"
           format: "int32"
@@ -6139,6 +6252,9 @@ components:
           items:
             $ref: "#/components/schemas/Drift"
           description: "Recent changes to the node that Holdfast did not make, oldest first."
+        conditions:
+          $ref: "#/components/schemas/NodeConditions"
+          description: "Conditions that affect failover and that health checks do not see."
     FailoverHook:
       type: "object"
       properties:
@@ -6220,6 +6336,12 @@ components:
         verification:
           $ref: "#/components/schemas/FailoverPolicyVerification"
           description: "Consistency checks run after promotion. Defaults to none."
+        onStandbyLoss:
+          type: "string"
+          enum:
+          - "WAIT"
+          - "DEGRADE"
+          description: "What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a standby has caught up. Defaults to `WAIT`."
     FailoverPolicyFlapping:
       type: "object"
       properties:
@@ -6282,12 +6404,80 @@ components:
           type: "string"
           example: "500ms"
           description: "Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`."
+    FailoverReadiness:
+      type: "object"
+      properties:
+        status:
+          type: "string"
+          enum:
+          - "READY"
+          - "AT_RISK"
+          - "NOT_READY"
+          description: "`READY` if an automatic failover would restore writes, `AT_RISK` if it would but there are warnings, otherwise `NOT_READY`."
+        dataLoss:
+          type: "string"
+          enum:
+          - "NONE"
+          - "POSSIBLE"
+          - "UNKNOWN"
+          description: "Acknowledged writes that the loss of the primary would cost. `POSSIBLE` applies to `ASYNC` durability."
+        candidate:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Standby that would most likely be promoted. Absent if there is none."
+        summary:
+          type: "string"
+          description: "Human-readable result."
+        conditions:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/FailoverReadinessCondition"
+          description: "Obstacles, followed by warnings."
+    FailoverReadinessCondition:
+      type: "object"
+      properties:
+        type:
+          type: "string"
+          enum:
+          - "STALE_RECORD"
+          - "FAILOVER_IN_PROGRESS"
+          - "PAUSED"
+          - "NO_OBSERVER_QUORUM"
+          - "BACKOFF"
+          - "FLAPPING"
+          - "TOO_FEW_STANDBYS"
+          - "NO_CANDIDATE"
+          - "LAG_ABOVE_MAXIMUM"
+          - "NO_STANDBY_AFTER_FAILOVER"
+          - "DURABILITY_WEAKENED"
+          - "STORAGE_STALLED"
+          - "STANDBY_UNAVAILABLE"
+          - "REJOIN_FAILING"
+          - "STANDBY_DELAYED"
+          - "REPLAY_BACKLOG"
+          - "LOGICAL_SLOTS_LOST"
+          description: "Kind of condition."
+        blocking:
+          type: "boolean"
+          description: "Whether the condition makes the status `NOT_READY`."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Affected node. Absent if the condition concerns the whole cluster."
+        reason:
+          type: "string"
+          description: "Human-readable observation."
+        remedy:
+          type: "string"
+          description: "What an operator can do about it."
     FailoverReport:
       type: "object"
       properties:
         id:
           type: "string"
-          description: "Failover ID, formed from the cluster ID and the starting epoch."
+          description: "Failover ID, formed from the cluster ID and the starting epoch, such as `db-failover-2`."
         cluster:
           type: "string"
           example: "shop-1"
@@ -6366,7 +6556,7 @@ components:
         outage:
           type: "string"
           example: "500ms"
-          description: "Time from the first sign of failure, or the start, until writes could be acknowledged again."
+          description: "Time from when the primary was last known to accept writes, or from the operator's request, to the first verified write on the new primary."
         revisions:
           type: "array"
           items:
@@ -7210,6 +7400,8 @@ components:
           - "FILES_RELOADED"
           - "DRIFT_DETECTED"
           - "DURABILITY_RESTORED"
+          - "DURABILITY_DEGRADED"
+          - "READINESS_CHANGED"
           - "LOSS_DETERMINED"
           - "FORMER_PRIMARY_REJOINED"
           - "CONSISTENCY_CHECKED"
@@ -7368,6 +7560,25 @@ components:
           description: "Percentage of requests mirrored. Defaults to `100`."
       required:
       - "cluster"
+    NodeConditions:
+      type: "object"
+      properties:
+        writesStalledFor:
+          type: "string"
+          example: "500ms"
+          description: "Time for which storage has completed no write. Absent until the agent's write timeout has passed."
+        applyDelay:
+          type: "string"
+          example: "500ms"
+          description: "Value of `recovery_min_apply_delay`."
+        logicalSlots:
+          type: "array"
+          items:
+            type: "string"
+          description: "Logical replication slots that the node has as the primary, or would keep if it were promoted."
+        commandFailure:
+          type: "string"
+          description: "Error of a command that has failed repeatedly. Absent if there is none."
     NodeDeclaration:
       type: "object"
       properties:
@@ -8452,6 +8663,11 @@ components:
           items:
             $ref: "#/components/schemas/HookRun"
           description: "Pending hook calls, and hooks that rejected the switchover."
+        warnings:
+          type: "array"
+          items:
+            type: "string"
+          description: "Side effects of the request, such as logical replication slots that are lost. Empty in `GET` responses."
         version:
           type: "integer"
           format: "int64"
@@ -9183,10 +9399,10 @@ components:
         perTryTimeout:
           type: "string"
           example: "500ms"
-          description: "Time that an idempotent request waits for response headers before another node is attempted. Defaults to `1s`."
+          description: "Time after which an idempotent request without response headers is abandoned and sent to another node, which executes it again. Disabled by default."
         hedge:
           type: "boolean"
-          description: "Whether safe requests to an unresponsive node are hedged on another node. Defaults to `true`."
+          description: "Whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to `true`."
         requestTimeout:
           type: "string"
           example: "500ms"

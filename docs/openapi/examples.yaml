@@ -72,6 +72,9 @@ operations:
   startSwitchover:
     path: {id: db}
     body: {reason: Planned maintenance}
+  degradeDurability:
+    path: {id: db}
+    body: {reason: Both standbys are lost}
   pauseAutomaticFailover:
     path: {id: db}
     body: {reason: Network maintenance}
@@ -84,6 +87,7 @@ operations:
   cancelFailover: {path: {id: db}}
   cancelScheduledSwitchover: {path: {id: db}}
   explainFailoverDecision: {path: {id: db}}
+  getFailoverReadiness: {path: {id: db}}
   getParameterStatus: {path: {id: db}}
   getPrimaryState: {path: {id: db}}
   getPublishedEndpoints: {path: {id: db}}

@@ -205,7 +205,8 @@ Drift:
 
 Ejection:
   consecutiveFailures: >-
-    Consecutive connection failures, timeouts or 502, 503 and 504 responses that eject a node. 0 disables ejection.
+    Consecutive failures that eject a node: connection failures, timeouts of an unresponsive node, and 502, 503 or 504
+    responses to requests that another node then served. 0 disables ejection.
     Defaults to `5`.
   failurePercent: >-
     Failure percentage over 10 seconds and at least 20 requests that ejects a node, if the other nodes fail at less than
@@ -262,6 +263,32 @@ Exposure:
   knownEnd: Last end of the cluster's WAL known to this node.
   diverged: Recent ranges of diverged WAL, oldest first.
   drift: Recent changes to the node that Holdfast did not make, oldest first.
+  conditions: Conditions that affect failover and that health checks do not see.
+
+NodeConditions:
+  writesStalledFor: Time for which storage has completed no write. Absent until the agent's write timeout has passed.
+  applyDelay: Value of `recovery_min_apply_delay`.
+  logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
+  commandFailure: Error of a command that has failed repeatedly. Absent if there is none.
+
+FailoverReadiness:
+  status: >-
+    `READY` if an automatic failover would restore writes, `AT_RISK` if it would but there are warnings, otherwise
+    `NOT_READY`.
+  dataLoss: Acknowledged writes that the loss of the primary would cost. `POSSIBLE` applies to `ASYNC` durability.
+  candidate: Standby that would most likely be promoted. Absent if there is none.
+  summary: Human-readable result.
+  conditions: Obstacles, followed by warnings.
+
+FailoverReadinessCondition:
+  type: Kind of condition.
+  blocking: Whether the condition makes the status `NOT_READY`.
+  node: Affected node. Absent if the condition concerns the whole cluster.
+  reason: Human-readable observation.
+  remedy: What an operator can do about it.
+
+DegradeRequest:
+  reason: Reason, recorded in the journal.
 
 FailoverHook:
   name: Name, unique within the cluster.
@@ -288,6 +315,9 @@ FailoverPolicy:
   flapping: Limit on repeated automatic failovers.
   hooks: HTTP hooks called before or after a failover or switchover. Defaults to none.
   verification: Consistency checks run after promotion. Defaults to none.
+  onStandbyLoss: >-
+    What a `QUORUM` primary does without any standby. `WAIT` blocks commits. `DEGRADE` acknowledges them alone until a
+    standby has caught up. Defaults to `WAIT`.
 
 FailoverPolicyFlapping:
   limit: Number of automatic failovers within `window` beyond which an operator must acknowledge. Defaults to `3`.
@@ -308,7 +338,7 @@ FailoverPolicyVerification:
   timeout: Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`.
 
 FailoverReport:
-  id: Failover ID, formed from the cluster ID and the starting epoch.
+  id: Failover ID, formed from the cluster ID and the starting epoch, such as `db-failover-2`.
   cluster: Cluster ID.
   state: Current state. `IN_DOUBT` completed, but a consistency check differed or failed; `GIVEN_UP` was aborted.
   kind: One of `AUTOMATIC_FAILOVER`, `MANUAL_FAILOVER`, `SWITCHOVER` and `SPARE_ACTIVATION`.
@@ -326,7 +356,9 @@ FailoverReport:
   rejoined: Replaced nodes that have rejoined, oldest first.
   verification: Results of the checks after promotion.
   phases: Phases in chronological order.
-  outage: Time from the first sign of failure, or the start, until writes could be acknowledged again.
+  outage: >-
+    Time from when the primary was last known to accept writes, or from the operator's request, to the first verified
+    write on the new primary.
   revisions: Revisions of the related journal events.
 
 FailoverReportLost:
@@ -834,6 +866,7 @@ PrimaryView:
   pausedEverywhere: Pause of automatic failover for all clusters. Absent unless paused.
   scheduled: Scheduled switchover, if any.
   hooks: Pending hook calls, and hooks that rejected the switchover.
+  warnings: Side effects of the request, such as logical replication slots that are lost. Empty in `GET` responses.
   version: Revision of the last change to this resource.
 
 ProbeResult:
@@ -1015,8 +1048,9 @@ RestartHook:
 Retries:
   maxAttempts: Maximum attempts, each on a different node. 1 disables retries. Defaults to `3`.
   perTryTimeout: >-
-    Time that an idempotent request waits for response headers before another node is attempted. Defaults to `1s`.
-  hedge: Whether safe requests to an unresponsive node are hedged on another node. Defaults to `true`.
+    Time after which an idempotent request without response headers is abandoned and sent to another node, which
+    executes it again. Disabled by default.
+  hedge: Whether a safe request is also sent to another node when its node fails an immediate probe. Defaults to `true`.
   requestTimeout: >-
     Time allowed until response headers over all attempts, after which the client receives 504. Defaults to `30s`.
   budgetPercent: Retry budget, as a percentage of the requests in the last 10 seconds. Defaults to `20`.

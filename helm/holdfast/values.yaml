@@ -54,7 +54,7 @@ postgresDefaults:
     - host all all all scram-sha-256
   # How long a terminating primary waits for its switchover.
   switchoverTimeoutSeconds: 60
-  # Allow for a second copy of the data: a rewind or clone keeps the previous data directory for a day.
+  # Allow for a second copy of the data: a clone keeps the previous data directory for a day.
   storage: {size: 10Gi, className: ""}
   resources:
     requests: {cpu: 100m, memory: 512Mi}

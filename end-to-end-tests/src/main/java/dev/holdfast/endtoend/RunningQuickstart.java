@@ -308,4 +308,9 @@ public final class RunningQuickstart implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
     }
+
+    /** Returns the gateway's port that leads to the database's standbys. */
+    public int databaseReadOnlyPort() {
+        return ports.databaseReadOnly();
+    }
 }

@@ -17,8 +17,6 @@ import org.springframework.util.unit.DataSize;
  *     than load balancers in front keep theirs
  * @param bodyIdle a client may be silent in the middle of its request's body; default 30 s
  * @param answerIdle nothing may pass for, either way, after an answer has begun or a WebSocket was opened; default 5 min
- * @param webSocketMessage of either side, which is taken in whole before it is passed on; default 1 MiB
- * @param webSocketHandshake a node may take to open a WebSocket; default 5 s
  */
 public record DataPlaneLimits(
         @DefaultValue("16KB") DataSize requestLine,
@@ -27,33 +25,27 @@ public record DataPlaneLimits(
         @DefaultValue("1MB") DataSize collectedBody,
         @DefaultValue("75s") Duration clientIdle,
         @DefaultValue("30s") Duration bodyIdle,
-        @DefaultValue("5m") Duration answerIdle,
-        @DefaultValue("1MB") DataSize webSocketMessage,
-        @DefaultValue("5s") Duration webSocketHandshake) {
+        @DefaultValue("5m") Duration answerIdle) {
 
     private static final DataSize MOST = DataSize.ofMegabytes(16);
 
-    private static final DataSize LARGEST_MESSAGE = DataSize.ofMegabytes(1023);
-
     public DataPlaneLimits {
         Map.of("request-line", requestLine, "headers", headers, "collected-body", collectedBody)
-                .forEach((name, size) -> requireSize(name, size, MOST));
-        requireSize("web-socket-message", webSocketMessage, LARGEST_MESSAGE);
+                .forEach((name, size) -> requireSize(name, size));
         if (body != null && body.toBytes() < 1) {
             throw new IllegalArgumentException("holdfast.gateway.limits.body is 1B or more, not " + body);
         }
         Map.of(
                         "client-idle", clientIdle,
                         "body-idle", bodyIdle,
-                        "answer-idle", answerIdle,
-                        "web-socket-handshake", webSocketHandshake)
+                        "answer-idle", answerIdle)
                 .forEach(DataPlaneLimits::requirePositive);
     }
 
-    private static void requireSize(String name, DataSize size, DataSize most) {
-        if (size.toBytes() < 1 || size.compareTo(most) > 0) {
+    private static void requireSize(String name, DataSize size) {
+        if (size.toBytes() < 1 || size.compareTo(MOST) > 0) {
             throw new IllegalArgumentException(
-                    "holdfast.gateway.limits." + name + " is 1B to " + most.toMegabytes() + "MB, not " + size);
+                    "holdfast.gateway.limits." + name + " is 1B to " + MOST.toMegabytes() + "MB, not " + size);
         }
     }
 

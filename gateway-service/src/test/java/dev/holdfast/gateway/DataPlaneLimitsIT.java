@@ -165,11 +165,12 @@ class DataPlaneLimitsIT {
         HttpResponse<String> response = gateway.send(
                 HttpRequest.newBuilder(gateway.url("/")).POST(BodyPublishers.ofByteArray(new byte[48 * MEBIBYTE])));
         assertThat(response.statusCode()).isEqualTo(504);
-        assertThat(nodes.stream()
+        // The failure is recorded when the probe has timed out too.
+        await().untilAsserted(() -> assertThat(nodes.stream()
                         .filter(node -> gateway.activity()
                                 .lastFailure(new NodeId(node.name()))
                                 .isPresent()))
-                .hasSize(1);
+                .hasSize(1));
     }
 
     @Test
@@ -218,7 +219,8 @@ class DataPlaneLimitsIT {
         assertThatThrownBy(() -> gateway.get("/")).hasRootCauseInstanceOf(IOException.class);
         nodes.forEach(node -> node.behave((request, response) ->
                 response.header("content-length", "5").sendHeaders().then(Mono.never())));
-        assertThat(gateway.get("/").statusCode()).isEqualTo(504);
+        // The headers have already been forwarded.
+        assertThatThrownBy(() -> gateway.get("/")).hasRootCauseInstanceOf(IOException.class);
         await().until(() -> gateway.outstanding(nodes) == 0);
         expectNoBlame();
     }
@@ -236,9 +238,7 @@ class DataPlaneLimitsIT {
         start(Duration.ofSeconds(2));
         try (RawClient browser = new RawClient(gateway)) {
             browser.send("GET /a|b?q={x}^2&off=100%&\u00c3\u00bc HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n");
-            assertThat(browser.received())
-                    .startsWith("HTTP/1.1 200 ")
-                    .endsWith(" GET /a%7Cb?q=%7Bx%7D%5E2&off=100%25&%C3%BC");
+            assertThat(browser.received()).startsWith("HTTP/1.1 200 ").endsWith(" GET /a%7Cb?q={x}^2&off=100%&%C3%BC");
         }
     }
 

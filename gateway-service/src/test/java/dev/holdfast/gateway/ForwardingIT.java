@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import reactor.core.publisher.Flux;
@@ -30,20 +30,23 @@ import reactor.core.publisher.Mono;
 class ForwardingIT {
 
     private final List<TestNode> nodes = new ArrayList<>();
-    private TestGateway gateway;
+
+    @RegisterExtension
+    static final SharedGateway SHARED = new SharedGateway("--spring.main.cloud-platform=kubernetes");
+
+    private final TestGateway gateway = SHARED.get();
 
     @BeforeEach
-    void start(@TempDir Path folder) {
+    void start() {
         for (int i = 1; i <= 4; i++) {
             nodes.add(new TestNode("node-" + i));
         }
-        gateway = TestGateway.start(folder);
         gateway.declare(Settings.fast(), nodes);
     }
 
     @AfterEach
     void stop() {
-        gateway.close();
+
         nodes.forEach(TestNode::close);
     }
 
@@ -298,21 +301,6 @@ class ForwardingIT {
     }
 
     @Test
-    void believesNoClientsForwardedHeadersAlsoOnKubernetes(@TempDir Path folder) {
-        try (TestGateway onKubernetes = TestGateway.start(folder, "--spring.main.cloud-platform=kubernetes")) {
-            onKubernetes.declare(Settings.fast(), nodes);
-            nodes.forEach(node -> node.behave((request, response) -> response.sendString(
-                    Mono.just(request.uri() + "|" + request.requestHeaders().getAll("X-Forwarded-For")))));
-            for (String claimed : List.of("6.6.6.6", "a.host.name")) {
-                HttpResponse<String> response = onKubernetes.send(HttpRequest.newBuilder(onKubernetes.url("/path"))
-                        .header("X-Forwarded-For", claimed)
-                        .header("X-Forwarded-Prefix", "/prefix"));
-                assertThat(response.body()).isEqualTo("/path|[127.0.0.1]");
-            }
-        }
-    }
-
-    @Test
     @ExtendWith(OutputCaptureExtension.class)
     void breaksTheConnectionWhenANodeBreaksOffInTheMiddleOfItsAnswer(CapturedOutput output) {
         nodes.forEach(node -> node.behave(TestNode.breakingOff()));
@@ -344,5 +332,27 @@ class ForwardingIT {
                 .header("Origin", "http://elsewhere.example")
                 .header("Access-Control-Request-Method", "PUT"));
         assertThat(response.body()).contains("OPTIONS /");
+    }
+
+    /** On Kubernetes, Spring Boot would trust these headers by default. */
+    @Test
+    void ignoresForwardedHeadersOfUntrustedClients() {
+        nodes.forEach(node -> node.behave((request, response) -> response.sendString(
+                Mono.just(request.uri() + "|" + request.requestHeaders().getAll("X-Forwarded-For")))));
+        for (String claimed : List.of("6.6.6.6", "a.host.name")) {
+            HttpResponse<String> response = gateway.send(HttpRequest.newBuilder(gateway.url("/path"))
+                    .header("X-Forwarded-For", claimed)
+                    .header("X-Forwarded-Prefix", "/prefix"));
+            assertThat(response.body()).isEqualTo("/path|[127.0.0.1]");
+        }
+    }
+
+    @Test
+    void forwardsToHostNameWithUnderscore() {
+        nodes.forEach(gateway::removeNode);
+        gateway.addNode(
+                "named",
+                new Endpoint("my_app.localhost", nodes.getFirst().address().port()));
+        assertThat(gateway.get("/").body()).isEqualTo("node-1 GET /");
     }
 }

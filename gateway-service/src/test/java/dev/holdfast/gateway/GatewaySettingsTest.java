@@ -24,9 +24,7 @@ class GatewaySettingsTest {
             DataSize.ofMegabytes(1),
             Duration.ofSeconds(75),
             Duration.ofSeconds(30),
-            Duration.ofMinutes(5),
-            DataSize.ofMegabytes(1),
-            Duration.ofSeconds(5));
+            Duration.ofMinutes(5));
 
     @Test
     void hasTheseDefaults() {
@@ -89,9 +87,7 @@ class GatewaySettingsTest {
                 "holdfast.gateway.limits.collected-body", "3KB",
                 "holdfast.gateway.limits.client-idle", "4s",
                 "holdfast.gateway.limits.body-idle", "5s",
-                "holdfast.gateway.limits.answer-idle", "6s",
-                "holdfast.gateway.limits.web-socket-message", "8MB",
-                "holdfast.gateway.limits.web-socket-handshake", "7s"));
+                "holdfast.gateway.limits.answer-idle", "6s"));
         assertThat(settings.limits())
                 .isEqualTo(new DataPlaneLimits(
                         DataSize.ofKilobytes(1),
@@ -100,9 +96,7 @@ class GatewaySettingsTest {
                         DataSize.ofKilobytes(3),
                         Duration.ofSeconds(4),
                         Duration.ofSeconds(5),
-                        Duration.ofSeconds(6),
-                        DataSize.ofMegabytes(8),
-                        Duration.ofSeconds(7)));
+                        Duration.ofSeconds(6)));
     }
 
     @ParameterizedTest
@@ -111,7 +105,6 @@ class GatewaySettingsTest {
         "body, 0B",
         "request-line, 17MB",
         "collected-body, -1B",
-        "web-socket-message, 1GB",
         "body-idle, 0s",
         "answer-idle, -1s"
     })

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodeProtocol;
+import io.grpc.CallOptions;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Grpc;
@@ -14,10 +15,12 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -25,7 +28,11 @@ import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,11 +45,20 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
 
 /** Real calls to a real server of gRPC's own health service, through the gateway. */
 class GrpcIT {
 
     private static final Metadata.Key<String> COST = Metadata.Key.of("x-cost", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final MethodDescriptor<HealthCheckRequest, HealthCheckResponse> QUIET =
+            HealthGrpc.getCheckMethod().toBuilder()
+                    .setFullMethodName("test.Quiet/Wait")
+                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                    .build();
 
     private static final HealthStatusManager health = new HealthStatusManager();
 
@@ -59,12 +75,17 @@ class GrpcIT {
     static void start(@TempDir Path folder) throws IOException {
         server = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
                 .addService(health.getHealthService())
+                .addService(quietService())
                 .intercept(new Pricing())
                 .build()
                 .start();
-        gateway = TestGateway.start(folder);
+        gateway = TestGateway.start(folder, "--holdfast.gateway.limits.body-idle=300ms");
         gateway.declare(
-                Settings.patient(false).change().protocol(NodeProtocol.H2C).build(), List.of());
+                Settings.withRequestTimeout(Duration.ofMillis(300))
+                        .change()
+                        .protocol(NodeProtocol.H2C)
+                        .build(),
+                List.of());
         gateway.addNode("rpc", new Endpoint("127.0.0.1", server.getPort()));
         channel = Grpc.newChannelBuilder(
                         "127.0.0.1:" + gateway.process().dataPort(), InsecureChannelCredentials.create())
@@ -139,6 +160,45 @@ class GrpcIT {
             throw new AssertionError(e);
         }
         await().atMost(Duration.ofSeconds(10)).until(() -> outstanding() == 0);
+    }
+
+    /** Sends nothing, not even headers, for longer than both {@code requestTimeout} and {@code body-idle}. */
+    private static ServerServiceDefinition quietService() {
+        return ServerServiceDefinition.builder("test.Quiet")
+                .addMethod(QUIET, ServerCalls.asyncBidiStreamingCall(responses -> {
+                    var _ = Mono.delay(Duration.ofSeconds(1)).subscribe(tick -> {
+                        responses.onNext(HealthCheckResponse.getDefaultInstance());
+                        responses.onCompleted();
+                    });
+                    return new Discarding();
+                }))
+                .build();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void honorsDeadlineOfQuietStream(boolean halfClosed) throws Exception {
+        BlockingClientCall<HealthCheckRequest, HealthCheckResponse> call = ClientCalls.blockingBidiStreamingCall(
+                channel, QUIET, CallOptions.DEFAULT.withDeadlineAfter(60, TimeUnit.SECONDS));
+        assertThat(call.write(about(""))).isTrue();
+        if (halfClosed) {
+            call.halfClose();
+        }
+        assertThat(call.read()).isNotNull();
+        assertThat(call.read()).isNull();
+    }
+
+    /** Ignores a client's messages. */
+    private static final class Discarding implements StreamObserver<HealthCheckRequest> {
+
+        @Override
+        public void onNext(HealthCheckRequest message) {}
+
+        @Override
+        public void onError(Throwable error) {}
+
+        @Override
+        public void onCompleted() {}
     }
 
     private static int outstanding() {

@@ -3,20 +3,23 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.model.topology.CheckType;
+import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.NodeId;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -26,16 +29,19 @@ class HedgingIT {
 
     private static final int ENOUGH_TO_KNOW_THE_CLUSTER = 40;
 
-    /** Long after another node would be asked. */
-    private static final Duration SLOW = Duration.ofMillis(500);
+    /** Longer than the hedge delay and the probe timeout together. */
+    private static final Duration SLOW = Duration.ofMillis(900);
 
     private final List<TestNode> nodes =
             List.of(new TestNode("node-1"), new TestNode("node-2"), new TestNode("node-3"));
-    private TestGateway gateway;
+
+    @RegisterExtension
+    static final SharedGateway SHARED = new SharedGateway();
+
+    private final TestGateway gateway = SHARED.get();
 
     @BeforeEach
-    void start(@TempDir Path folder) {
-        gateway = TestGateway.start(folder);
+    void start() {
         gateway.declare(Settings.patient(true), nodes);
         for (int i = 0; i < ENOUGH_TO_KNOW_THE_CLUSTER; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
@@ -44,7 +50,7 @@ class HedgingIT {
 
     @AfterEach
     void stop() {
-        gateway.close();
+
         nodes.forEach(TestNode::close);
     }
 
@@ -97,11 +103,11 @@ class HedgingIT {
         }
     }
 
-    /** Lasts three times as long as the answer of a slow node. */
+    /** Lasts twice as long as the answer of a slow node. */
     private CompletableFuture<HttpResponse<String>> upload() {
         ByteBuffer part = ByteBuffer.wrap(new byte[] {'x'});
         Flux<ByteBuffer> parts =
-                Flux.concat(Mono.just(part), Mono.delay(SLOW.multipliedBy(3)).thenReturn(part.duplicate()));
+                Flux.concat(Mono.just(part), Mono.delay(SLOW.multipliedBy(2)).thenReturn(part.duplicate()));
         return gateway.client()
                 .sendAsync(
                         HttpRequest.newBuilder(gateway.url("/upload"))
@@ -150,5 +156,54 @@ class HedgingIT {
 
     private static TestNode.Behaviour slowly(TestNode node) {
         return (request, response) -> Mono.delay(SLOW).thenMany(node.answering().apply(request, response));
+    }
+
+    /** A single-threaded server does not respond to the probe while it handles a request. */
+    @Test
+    void prefersFirstAttemptToErrorCausedByHedge() {
+        AtomicBoolean consumed = new AtomicBoolean();
+        nodes.forEach(node -> node.behave((request, response) -> {
+            if (TestNode.isProbe(request)) {
+                return Mono.never();
+            }
+            return (consumed.getAndSet(true) ? TestNode.status(404) : slowly(node)).apply(request, response);
+        }));
+        int before = TestNode.arrivals(nodes);
+        assertThat(gateway.get("/token").statusCode()).isEqualTo(200);
+        assertThat(TestNode.arrivals(nodes) - before).isEqualTo(2);
+        await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
+    }
+
+    @Test
+    void forwardsErrorOfHedgeWhenFirstNodeStaysUnresponsive() {
+        HealthCheck check = new HealthCheck(
+                CheckType.HTTP,
+                "/",
+                "200",
+                Optional.empty(),
+                true,
+                Duration.ofMillis(100),
+                Optional.empty(),
+                Duration.ofMillis(100),
+                1,
+                1,
+                0.0);
+        gateway.redeclare(Settings.patient(true).change().check(check).build());
+        nodes.forEach(node -> node.behave(TestNode.status(404)));
+        nodes.getFirst().behave(TestNode.hanging());
+        for (int i = 0; i < nodes.size(); i++) {
+            assertThat(gateway.get("/").statusCode()).isEqualTo(404);
+        }
+        await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
+    }
+
+    @Test
+    void hedgesAgainWhenSecondNodeIsAlsoUnresponsive() {
+        nodes.get(0).behave(TestNode.hanging());
+        nodes.get(1).behave(TestNode.hanging());
+        for (int i = 0; i < nodes.size(); i++) {
+            assertThat(gateway.get("/").body()).startsWith("node-3 ");
+        }
+        await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
     }
 }

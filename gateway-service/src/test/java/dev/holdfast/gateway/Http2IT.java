@@ -3,7 +3,9 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.topology.NodeProtocol;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.file.Path;
@@ -15,10 +17,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.ByteBufFlux;
@@ -138,6 +143,7 @@ class Http2IT {
                 RawHttp2Client.get("shop", "/").method("GET /b"),
                 RawHttp2Client.get("shop", "/").method(""),
                 new DefaultHttp2Headers(false).scheme("http").authority("shop").path("/"),
+                new DefaultHttp2Headers(false).method("GET").authority("shop").path("/"),
                 new DefaultHttp2Headers(false).add("accept", "*/*"),
                 RawHttp2Client.get("shop", "/").add("transfer-encoding", "chunked"));
     }
@@ -166,5 +172,18 @@ class Http2IT {
                     ""));
             assertThat(client.received()).startsWith("HTTP/1.1 200 ").endsWith("one GET /a");
         }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void resetsStreamWhoseBodyExceedsItsLengthWithoutLoggingAnError(CapturedOutput output) {
+        speak(NodeProtocol.HTTP1);
+        node.behave(TestNode.hanging());
+        try (RawHttp2Client client = new RawHttp2Client(gateway)) {
+            Http2Headers head = RawHttp2Client.get("shop", "/").method("POST").add("content-length", "1");
+            assertThat(client.send(head, new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(new byte[4]), true)))
+                    .isEqualTo("PROTOCOL_ERROR");
+        }
+        assertThat(output).doesNotContain(" ERROR ");
     }
 }

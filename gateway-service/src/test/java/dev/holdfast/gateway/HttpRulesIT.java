@@ -325,7 +325,7 @@ class HttpRulesIT {
             assertThat(client.send("body").received()).startsWith("HTTP/1.1 200 ");
         }
         assertThat(node.requests().getFirst().body()).isEqualTo("body");
-        assertThat(node.requests().getFirst().header("Expect")).isEmpty();
+        assertThat(node.requests().getFirst().header("Expect")).containsExactly("100-continue");
     }
 
     /** The real answer would be that of the next request to the node, whose user may be another. */
@@ -337,12 +337,51 @@ class HttpRulesIT {
                 head + head + "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\n"
                         + request.line().substring(5, 9),
                 false));
-        assertThat(exchange("GET /mine HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"))
-                .startsWith("HTTP/1.1 200 ")
-                .endsWith("\r\n\r\nmine");
-        assertThat(exchange("GET /your HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"))
-                .startsWith("HTTP/1.1 200 ")
-                .endsWith("\r\n\r\nyour");
+        // The gateway sends 100 Continue itself, and only on request.
+        String forwarded = interim.startsWith("100") ? "" : head + head;
+        for (String path : List.of("mine", "your")) {
+            assertThat(exchange("GET /" + path + " HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"))
+                    .startsWith(forwarded + "HTTP/1.1 200 ")
+                    .endsWith("\r\n\r\n" + path);
+        }
+        assertThat(exchange("GET /old1 HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200 ");
+    }
+
+    @Test
+    void keepsResponsesAlignedAfterInterimResponseToHead() {
+        node.answer(request -> new RawNode.Answer(
+                "HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+                        + (request.method().equals("HEAD") ? "" : "2\r\nok\r\n0\r\n\r\n"),
+                false));
+        String responses = exchange("GET /a HTTP/1.1\r\nHost: h\r\n\r\nHEAD /b HTTP/1.1\r\nHost: h\r\n\r\n" + NEXT);
+        assertThat(responses.lines().filter(line -> !line.isEmpty() && !line.contains(":")))
+                .containsExactly(
+                        "HTTP/1.1 103 Early Hints",
+                        "HTTP/1.1 200 OK",
+                        "2",
+                        "ok",
+                        "0",
+                        "HTTP/1.1 103 Early Hints",
+                        "HTTP/1.1 200 OK",
+                        "HTTP/1.1 103 Early Hints",
+                        "HTTP/1.1 200 OK",
+                        "2",
+                        "ok",
+                        "0");
+    }
+
+    @Test
+    void rejectsUpgradeThatClientDidNotRequest() {
+        node.answer("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: h2c\r\n\r\n");
+        assertThat(exchange(get("Host: h\r\nConnection: Upgrade, close\r\nUpgrade: h2c\r\n")))
+                .startsWith("HTTP/1.1 502 ");
+        assertThat(node.requests().getFirst().header("Upgrade")).isEmpty();
+    }
+
+    @Test
+    void ignoresInternalTargetHeaderFromClient() {
+        exchange(get("Host: h\r\nConnection: close\r\nX-Holdfast-Target: /second\r\n"));
+        assertThat(node.requests().getFirst().head()).startsWith("GET /first ").doesNotContain("second");
     }
 
     @Test
@@ -354,7 +393,7 @@ class HttpRulesIT {
                 "Upgrade: websocket",
                 "Sec-WebSocket-Version: 13",
                 "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==")));
-        assertThat(answer).startsWith("HTTP/1.1 403 ");
+        assertThat(answer).containsSubsequence("HTTP/1.1 103 ", "HTTP/1.1 403 ");
     }
 
     @Test

@@ -264,7 +264,7 @@ class LimitsIT {
                 1000, 50, Optional.of(Duration.ofSeconds(5)), Duration.ofMinutes(1), Duration.ofMinutes(5), 50);
         gateway.redeclare(Settings.ejecting(ejection)
                 .change()
-                .retries(new Retries(3, Duration.ofMillis(100), false, Duration.ofMinutes(1), 100, 1000))
+                .retries(new Retries(3, Optional.of(Duration.ofMillis(100)), false, Duration.ofMinutes(1), 100, 1000))
                 .build());
         TestNode slow = nodes.getFirst();
         TestNode.Behaviour answering = slow.answering();

@@ -133,9 +133,9 @@ class NodeChoiceIT {
         gateway.declare(sticky(), nodes);
         HttpResponse<String> first = gateway.get("/");
         TestNode node = named(served(first));
-        // Longer than perTryTimeout, after which any other request would be tried elsewhere.
+        // The node delays probes too, so any other request would be hedged.
         node.behave((request, response) ->
-                Mono.delay(Duration.ofMillis(1500)).thenMany(node.answering().apply(request, response)));
+                Mono.delay(Duration.ofSeconds(2)).thenMany(node.answering().apply(request, response)));
         HttpResponse<String> late = ask(first.headers().firstValue("set-cookie").orElseThrow());
         assertThat(served(late)).isEqualTo(node.name());
     }
@@ -152,6 +152,20 @@ class NodeChoiceIT {
         await().until(() -> node.arrivals() > before);
         gateway.judge(node, HealthStatus.UNHEALTHY);
         assertThat(served(answer.join())).isNotEqualTo(node.name());
+    }
+
+    @Test
+    void keepsSessionWhenItsNodeReturns503() {
+        gateway.declare(sticky(), nodes);
+        HttpResponse<String> first = gateway.get("/");
+        String cookie = first.headers().firstValue("set-cookie").orElseThrow();
+        TestNode node = named(served(first));
+        node.behave(TestNode.status(503));
+        for (int i = 0; i < 8; i++) {
+            assertThat(ask(cookie).statusCode()).isEqualTo(503);
+        }
+        node.behave(node.answering());
+        assertThat(served(ask(cookie))).isEqualTo(node.name());
     }
 
     private static ClusterSettings sticky() {

@@ -25,7 +25,7 @@ final class RawNode implements AutoCloseable {
     private static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]+";
 
     private static final Pattern REQUEST_LINE =
-            Pattern.compile(TOKEN + " /[A-Za-z0-9._~!$&'()*+,;=:@/?%\\[\\]-]* HTTP/1\\.1");
+            Pattern.compile(TOKEN + " /[A-Za-z0-9._~!$&'()*+,;=:@/?%\\[\\]-]*?(\\?[!-~&&[^#]]*)? HTTP/1\\.1");
 
     private static final Pattern HEADER = Pattern.compile(TOKEN + ": ?([^\\s\\x00][^\\r\\n\\x00]*)?");
 

@@ -47,7 +47,7 @@ final class Settings {
     /** Nothing times out as long as a client waits. */
     static ClusterSettings patient(boolean hedge) {
         Duration never = Duration.ofMinutes(1);
-        return with(Duration.ofSeconds(1), new Retries(3, never, hedge, never, 20, 3));
+        return with(Duration.ofSeconds(1), new Retries(3, Optional.empty(), hedge, never, 20, 3));
     }
 
     static ClusterSettings cached(ClusterSettings settings, CacheSettings cache) {
@@ -65,7 +65,7 @@ final class Settings {
     }
 
     private static ClusterSettings with(Duration ejection, Duration requestTimeout) {
-        return with(ejection, new Retries(3, Duration.ofMillis(300), true, requestTimeout, 20, 3));
+        return with(ejection, new Retries(3, Optional.of(Duration.ofMillis(300)), true, requestTimeout, 20, 3));
     }
 
     /** The same, with these limits and, unless there are none, routes. */
@@ -80,7 +80,7 @@ final class Settings {
     /** Nothing times out, and there are retries for all that fails, however many other tests have had. */
     static ClusterSettings ejecting(Ejection ejection) {
         Duration never = Duration.ofMinutes(1);
-        return with(ejection, new Retries(3, never, false, never, 100, 1000), Balancing.DEFAULT);
+        return with(ejection, new Retries(3, Optional.empty(), false, never, 100, 1000), Balancing.DEFAULT);
     }
 
     private static ClusterSettings with(Duration ejection, Retries retries) {

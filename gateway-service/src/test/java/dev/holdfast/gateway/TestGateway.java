@@ -133,6 +133,14 @@ final class TestGateway implements AutoCloseable {
         awaitTable();
     }
 
+    /** Deletes all clusters, and with them their ejections, retry budgets and latencies, so that tests can share a gateway. */
+    void deleteClusters() {
+        change(change -> change.clusters().forEach(cluster -> {
+            change.nodesOf(cluster.id()).forEach(node -> change.delete(node.id()));
+            change.delete(cluster.id());
+        }));
+    }
+
     void redeclare(ClusterSettings settings) {
         change(change -> change.put(
                 new Cluster(SHOP, settings, change.cluster(SHOP).orElseThrow().version())));

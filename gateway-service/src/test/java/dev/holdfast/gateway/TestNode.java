@@ -57,10 +57,17 @@ final class TestNode implements AutoCloseable {
                         decoder -> decoder.maxInitialLineLength(MAX_HEAD_BYTES).maxHeaderSize(MAX_HEAD_BYTES))
                 .doOnConnection(connection -> connections.add(connection.channel()))
                 .handle((request, response) -> {
-                    arrivals.incrementAndGet();
+                    if (!isProbe(request)) {
+                        arrivals.incrementAndGet();
+                    }
                     return behaviour.apply(request, response);
                 })
                 .bindNow(Duration.ofSeconds(5));
+    }
+
+    /** Returns whether the gateway sent this request to find out if the node is responsive. */
+    static boolean isProbe(HttpServerRequest request) {
+        return "holdfast-probe".equals(request.requestHeaders().get("User-Agent"));
     }
 
     String name() {

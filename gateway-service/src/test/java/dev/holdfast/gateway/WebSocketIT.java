@@ -12,41 +12,43 @@ import java.net.URI;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.WebsocketServerSpec;
 
 class WebSocketIT {
 
-    /** Of a message, as the gateway is set to. */
-    private static final int MOST_BYTES = 300 * 1024;
+    private static final int LARGE_MESSAGE_BYTES = 2 * 1024 * 1024;
 
     private final TestNode node = new TestNode("node-1");
     private final NodeId id = new NodeId("node-1");
-    private TestGateway gateway;
+
+    @RegisterExtension
+    static final SharedGateway SHARED = new SharedGateway(
+            "--holdfast.gateway.upstream.max-connections=1", "--holdfast.gateway.limits.answer-idle=2s");
+
+    private final TestGateway gateway = SHARED.get();
 
     @BeforeEach
-    void start(@TempDir Path folder) {
-        gateway = TestGateway.start(
-                folder,
-                "--holdfast.gateway.upstream.max-connections=1",
-                "--holdfast.gateway.limits.web-socket-handshake=3s",
-                "--holdfast.gateway.limits.web-socket-message=300KB",
-                "--holdfast.gateway.limits.answer-idle=2s");
-        gateway.declare(Settings.fast(), List.of(node));
+    void start() {
+        gateway.declare(Settings.withRequestTimeout(Duration.ofSeconds(3)), List.of(node));
         node.behave((request, response) -> response.sendWebsocket(
-                (in, out) -> out.sendObject(in.aggregateFrames().receiveFrames().map(frame -> frame.retain())),
+                (in, out) -> out.sendObject(
+                        in.aggregateFrames(4 * 1024 * 1024).receiveFrames().map(frame -> frame.retain())),
                 WebsocketServerSpec.builder()
                         .maxFramePayloadLength(4 * 1024 * 1024)
                         .build()));
@@ -54,7 +56,7 @@ class WebSocketIT {
 
     @AfterEach
     void stop() {
-        gateway.close();
+
         node.close();
     }
 
@@ -77,7 +79,7 @@ class WebSocketIT {
         socket.sendText("hello", true).join();
         assertThat(messages.text.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("hello");
 
-        byte[] large = new byte[MOST_BYTES];
+        byte[] large = new byte[LARGE_MESSAGE_BYTES];
         large[large.length - 1] = 42;
         socket.sendBinary(ByteBuffer.wrap(large), true).join();
         assertThat(messages.binary.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo(large);
@@ -100,14 +102,6 @@ class WebSocketIT {
         second.abort();
     }
 
-    @Test
-    void closesOneAtAMessageThatIsLargerThanTheSetSize() {
-        Messages messages = new Messages();
-        var _ = open(messages).sendBinary(ByteBuffer.allocate(MOST_BYTES + 1), true);
-        messages.closed.orTimeout(10, TimeUnit.SECONDS).join();
-        assertThat(messages.binary).isNotDone();
-    }
-
     private int statusOfHandshake() {
         return assertThatThrownBy(() -> open(new Messages()))
                 .cause()
@@ -123,7 +117,9 @@ class WebSocketIT {
         node.behave(TestNode.hanging());
         assertThat(statusOfHandshake()).isEqualTo(504);
         await().until(() -> gateway.activity().of(id).outstanding() == 0);
-        assertThat(gateway.activity().lastFailure(id)).map(SeenFailure::kind).contains("timeout");
+        await().untilAsserted(() -> assertThat(gateway.activity().lastFailure(id))
+                .map(SeenFailure::kind)
+                .contains("timeout"));
     }
 
     @Test
@@ -174,13 +170,92 @@ class WebSocketIT {
         assertThat(messages.text.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("v2");
     }
 
-    @Test
-    void tellsTheUserWhenTheNodeCloses() {
-        node.behave((request, response) -> response.sendWebsocket((in, out) -> out.sendClose(4321, "enough")));
+    @RepeatedTest(20)
+    void deliversAllMessagesAndCloseCode() {
+        node.behave((request, response) -> response.sendWebsocket((in, out) -> out.sendString(
+                        Flux.range(0, 500).map(number -> "x".repeat(100)))
+                .then()
+                .then(out.sendClose(4401, "expired"))));
         Messages messages = new Messages();
         open(messages);
-        messages.closed.orTimeout(10, TimeUnit.SECONDS).join();
-        await().until(() -> gateway.activity().of(id).outstanding() == 0);
+        assertThat(messages.closed.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo(4401);
+        assertThat(messages.textSoFar).hasSize(500 * 100);
+        await().pollInterval(Duration.ofMillis(5))
+                .until(() -> gateway.activity().of(id).outstanding() == 0);
+    }
+
+    @Test
+    void forwardsHandshakeHeadersAndBytesThatFollowThem() {
+        try (RawNode raw = new RawNode();
+                RawClient client = new RawClient(gateway)) {
+            gateway.removeNode(node);
+            gateway.addNode("raw", raw.address());
+            raw.answer(request -> new RawNode.Answer(
+                    RawClient.lines(
+                                    "HTTP/1.1 101 Switching Protocols",
+                                    "Connection: Upgrade",
+                                    "Upgrade: websocket",
+                                    "Sec-WebSocket-Accept: abc",
+                                    "Sec-WebSocket-Extensions: permessage-deflate",
+                                    "Set-Cookie: session=1",
+                                    "")
+                            + "first bytes",
+                    true));
+            client.send(RawClient.lines(
+                    "GET / HTTP/1.1",
+                    "Host: h",
+                    "Connection: keep-alive, Upgrade",
+                    "Upgrade: websocket",
+                    "Sec-WebSocket-Key: key",
+                    "Sec-WebSocket-Protocol: v1",
+                    ""));
+            assertThat(client.receivedHead().toLowerCase(Locale.ROOT).lines())
+                    .containsExactlyInAnyOrder(
+                            "http/1.1 101 switching protocols",
+                            "connection: upgrade",
+                            "upgrade: websocket",
+                            "sec-websocket-accept: abc",
+                            "sec-websocket-extensions: permessage-deflate",
+                            "set-cookie: session=1",
+                            "");
+            assertThat(client.received()).isEqualTo("first bytes");
+            assertThat(raw.requests().getFirst().header("Sec-WebSocket-Key")).containsExactly("key");
+        }
+    }
+
+    @Test
+    void forwardsBodyAndHeadersOfRejectedHandshake() {
+        node.behave((request, response) ->
+                response.status(401).header("WWW-Authenticate", "Bearer").sendString(Mono.just("sign in")));
+        try (RawClient client = new RawClient(gateway)) {
+            client.send(RawClient.lines("GET / HTTP/1.1", "Host: h", "Connection: Upgrade", "Upgrade: websocket", ""));
+            assertThat(client.receivedUntil("sign in"))
+                    .startsWith("HTTP/1.1 401 ")
+                    .contains("WWW-Authenticate: Bearer");
+        }
+    }
+
+    @Test
+    void stopsReadingFromNodeWhileClientDoesNotRead() {
+        AtomicLong sent = new AtomicLong();
+        node.behave((request, response) ->
+                response.sendWebsocket((in, out) -> out.sendByteArray(Flux.range(0, 32 * 1024)
+                        .map(number -> new byte[16 * 1024])
+                        .doOnNext(part -> sent.addAndGet(part.length)))));
+        try (RawClient client = new RawClient(gateway)) {
+            client.send(RawClient.lines(
+                            "GET / HTTP/1.1",
+                            "Host: h",
+                            "Connection: Upgrade",
+                            "Upgrade: websocket",
+                            "Sec-WebSocket-Version: 13",
+                            "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
+                            ""))
+                    .receivedHead();
+            AtomicLong seen = new AtomicLong(-1);
+            await().pollInterval(Duration.ofMillis(200)).until(() -> seen.getAndSet(sent.get()) == sent.get());
+            assertThat(sent.get()).isBetween(1L, 64L * 1024 * 1024);
+        }
     }
 
     @Test
@@ -198,7 +273,7 @@ class WebSocketIT {
 
         private final CompletableFuture<String> text = new CompletableFuture<>();
         private final CompletableFuture<byte[]> binary = new CompletableFuture<>();
-        private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        private final CompletableFuture<Integer> closed = new CompletableFuture<>();
         private final StringBuilder textSoFar = new StringBuilder();
         private final ByteArrayOutputStream bytesSoFar = new ByteArrayOutputStream();
 
@@ -226,13 +301,13 @@ class WebSocketIT {
 
         @Override
         public @Nullable CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
-            closed.complete(true);
+            closed.complete(status);
             return null;
         }
 
         @Override
         public void onError(WebSocket socket, Throwable error) {
-            closed.complete(true);
+            closed.complete(-1);
         }
     }
 }

@@ -232,9 +232,10 @@ class ArchiveOnPostgresIT {
 
             assertThat(followed.detail()).startsWith("rewound");
             assertThat(log).isDirectory();
-            assertThat(Files.isSymbolicLink(log)).isFalse();
+            assertThat(log.toRealPath()).isEqualTo(otherDisk.toRealPath());
             assertThat(Path.of(followed.keptDirectory().orElseThrow(), "pg_wal"))
-                    .isSymbolicLink();
+                    .matches(kept -> !Files.isSymbolicLink(kept))
+                    .isDirectoryContaining("regex:.*/00000001[0-9A-F]{16}");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.api;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -44,6 +46,7 @@ import java.util.Set;
  * @param pausedEverywhere nothing begins by itself in any cluster while it is present
  * @param scheduled the switchover that is to begin at a time
  * @param hooks those that are due and have not answered yet, and those that refuse the switchover
+ * @param warnings side effects of an accepted request, such as replication slots that are lost; otherwise empty
  */
 public record PrimaryView(
         ClusterId cluster,
@@ -66,10 +69,21 @@ public record PrimaryView(
         Optional<ClusterPrimary.Pause> pausedEverywhere,
         Optional<ScheduledSwitchover> scheduled,
         List<HookRun> hooks,
+        List<String> warnings,
         Revision version) {
+
+    public PrimaryView {
+        // Absent in responses that an older version has stored for an idempotency key.
+        warnings = List.copyOf(requireNonNullElse(warnings, List.of()));
+    }
 
     /** The primary as {@code view} has it. */
     public static PrimaryView of(StateView view, ClusterPrimary primary) {
+        return of(view, primary, List.of());
+    }
+
+    /** Returns the view for the response to a request that has side effects. */
+    public static PrimaryView of(StateView view, ClusterPrimary primary, List<String> warnings) {
         Optional<PauseEverywhere> everywhere = view.pauseEverywhere();
         PrimaryRecord record = primary.record();
         return new PrimaryView(
@@ -93,6 +107,7 @@ public record PrimaryView(
                 everywhere.map(PauseEverywhere::pause),
                 primary.scheduled(),
                 primary.hooks().runs(),
+                warnings,
                 version(view, primary));
     }
 

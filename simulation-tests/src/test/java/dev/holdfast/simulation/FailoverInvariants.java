@@ -34,6 +34,10 @@ final class FailoverInvariants {
     long lastAcknowledgement;
     int failovers;
     int lostWrites;
+
+    /** A manual change has voided the claim, and the controller has not yet declared it restored. */
+    boolean claimVoided;
+
     private final Map<Long, List<Acknowledged>> lostIn = new HashMap<>();
     final Set<String> toldLosses = new HashSet<>();
     final Set<String> edges = new HashSet<>();
@@ -83,7 +87,8 @@ final class FailoverInvariants {
         if (designates) {
             requireNobodyElseCanAcknowledge(after.reign().primary());
             SimulatedNode candidate = world.node(after.reign().primary());
-            if (before.reign().restsOnLease()) {
+            if (before.reign().restsOnLease()
+                    || (claimVoided && !after.possibleLosses().isEmpty())) {
                 giveUpWhatIsLost(candidate, after.number().epoch());
             }
             requireEveryAcknowledgedWrite(candidate, "is about to be promoted");
@@ -107,6 +112,7 @@ final class FailoverInvariants {
 
     /** What was lost is told once, and no less than it was. */
     void told(FailoverEvent event) {
+        claimVoided &= event.type() != EventType.DURABILITY_RESTORED;
         if (event.type() != EventType.LOSS_DETERMINED) {
             return;
         }
@@ -177,7 +183,7 @@ final class FailoverInvariants {
      */
     private void requireTrueClaim(PrimaryRecord record) {
         Synchronous claim = record.reign().claimed();
-        if (claim.claimsNothing()) {
+        if (claim.claimsNothing() || claimVoided) {
             return;
         }
         List<SimulatedNode> standbys =

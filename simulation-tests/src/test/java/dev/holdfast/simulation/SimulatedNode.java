@@ -6,8 +6,10 @@ import dev.holdfast.failover.promotion.AgentReport.Role;
 import dev.holdfast.failover.promotion.Order;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.replication.DivergedTail;
+import dev.holdfast.model.replication.Drift;
 import dev.holdfast.model.replication.Exposure;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.NodeConditions;
 import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.Promotable;
@@ -15,6 +17,7 @@ import dev.holdfast.model.replication.Reign.TimelineStart;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,6 +88,18 @@ final class SimulatedNode {
     boolean diesOnPromotion;
     boolean rewindFails;
 
+    /** Drift: commits are acknowledged without waiting for the quorum. */
+    boolean commitsDoNotWait;
+
+    /** A foreign WAL receiver confirms every write under this standby's name, and keeps nothing. */
+    @Nullable
+    NodeId impersonated;
+
+    /** What the agent has detected. */
+    List<Drift> drift = List.of();
+
+    private boolean rolledBack;
+
     /** How much longer than usual it takes to start the next time that it does so as the primary, in milliseconds. */
     long recoversFor;
 
@@ -97,6 +112,7 @@ final class SimulatedNode {
     private long taskEpoch;
     private boolean cloning;
     private long instance = 1;
+    private long agentStartedAt;
     private long leaseUntil;
 
     /** Up to where the agent has seen the cluster's log go since it was started. */
@@ -176,11 +192,13 @@ final class SimulatedNode {
                         ? Optional.of(new AgentReport.Sender(
                                 commit.inForce(), new Lsn(commit.since()), commit.connected(world.now())))
                         : Optional.empty(),
-                new AgentReport.Clock(Long.toString(instance), Duration.ofMillis(clock())),
+                new AgentReport.Clock(Long.toString(instance), Duration.ofMillis(clock() - agentStartedAt)),
                 new Exposure(
                         leased ? Optional.of(Duration.ofMillis(Math.max(0, leaseUntil - clock()))) : Optional.empty(),
                         knownEnd,
-                        diverged),
+                        diverged,
+                        drift,
+                        NodeConditions.NONE),
                 new AgentReport.Upkeep(
                         Optional.ofNullable(clonedBy),
                         postgres == Postgres.RUNNING ? Optional.ofNullable(restartedFor) : Optional.empty(),
@@ -247,8 +265,9 @@ final class SimulatedNode {
             case Order.Restart restart -> restart(restart.id());
             case Order.Fence fence -> fence(fence.mode());
             case Order.Resume resume -> {
-                resume.minimumPosition().ifPresent(this::requireNoFalseRollback);
-                resume();
+                if (resume.minimumPosition().filter(this::detectsRollback).isEmpty()) {
+                    resume();
+                }
             }
             case Order.Synchronise synchronise -> synchronise(synchronise.synchronous());
             case Order.Lease lease -> takeLease(lease);
@@ -266,12 +285,13 @@ final class SimulatedNode {
                 || promoting
                 || (detached && detachedEpoch == lease.number().epoch());
         boolean isMine = lease.instance().equals(Long.toString(instance));
-        if (leads && isMine && lease.until().toMillis() > clock()) {
+        long until = agentStartedAt + lease.until().toMillis();
+        if (leads && isMine && until > clock()) {
             if (!leased) {
                 world.story.tell(() -> name + " takes a lease");
             }
             leased = true;
-            leaseUntil = Math.max(leaseUntil, lease.until().toMillis());
+            leaseUntil = Math.max(leaseUntil, until);
         }
     }
 
@@ -496,12 +516,24 @@ final class SimulatedNode {
         stoppedCleanly = clean;
     }
 
-    /** No simulated fault rolls a disk back, so a real agent must never be told to refuse this start. */
-    private void requireNoFalseRollback(Position minimum) {
-        if (role == Role.PRIMARY
-                && (timeline < minimum.timeline() || flushed < minimum.flushed().value())) {
+    /** Replaces the data directory of a stopped node with an older copy. */
+    void rollBack(int rows) {
+        world.story.tell(() -> name + " is rolled back by " + rows + " rows");
+        flushed = Math.max(0, flushed - rows);
+        log.subList(flushed, log.size()).clear();
+        rolledBack = true;
+    }
+
+    private boolean detectsRollback(Position minimum) {
+        boolean behind = role == Role.PRIMARY
+                && (timeline < minimum.timeline() || flushed < minimum.flushed().value());
+        if (behind && !rolledBack) {
             throw new InvariantBroken(name + " at " + flushed + " would be taken for rolled back from " + minimum);
         }
+        if (behind) {
+            drift = List.of(new Drift(Instant.EPOCH, "rolled back", true, false));
+        }
+        return behind;
     }
 
     private void resume() {
@@ -652,6 +684,7 @@ final class SimulatedNode {
         agentUp = true;
         off = false;
         instance++;
+        agentStartedAt = clock();
         knownEnd = Optional.empty();
         if (role == Role.STANDBY && (postgres == Postgres.STOPPED || postgres == Postgres.CRASHED)) {
             start();
@@ -696,8 +729,14 @@ final class SimulatedNode {
             log.add(row);
             flushed = log.size();
             knownEnd = Optional.of(new Lsn(flushed));
-            if (!row.cancelled) {
+            if (commitsDoNotWait) {
+                world.invariants.acknowledged(this, row, log.size());
+            } else if (!row.cancelled) {
                 commit.await(new SynchronousCommit.Session(row, log.size()));
+            }
+            NodeId name = impersonated;
+            if (name != null) {
+                commit.hear(name, log.size(), world.now());
             }
             release();
         });

@@ -172,7 +172,7 @@ final class World {
         runUntilWell();
     }
 
-    private void runUntilWell() {
+    void runUntilWell() {
         long healedAt = now();
         while (now() < healedAt + PATIENCE) {
             runUntil(now() + 500);
@@ -288,7 +288,7 @@ final class World {
         return store.count(EventType.FAILOVER_RECOVERING) > 0;
     }
 
-    private void runUntil(BooleanSupplier condition) {
+    void runUntil(BooleanSupplier condition) {
         long end = now() + PATIENCE;
         while (!condition.getAsBoolean() && now() < end) {
             runUntil(now() + 1);
@@ -316,7 +316,7 @@ final class World {
         runUntilWell();
     }
 
-    private void runUntil(long end) {
+    void runUntil(long end) {
         while (schedule.step(end)) {
             invariants.always();
         }

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Makes the machines of a real PostgreSQL cluster hard to reach in every way that is no failure, all at once: latency that
- * jitters, processors that others use, and processes that stand still for less than the observers tolerate. Everything has
+ * jitters, processors that others use, a saturated disk, and processes that stand still for less than the observers tolerate. Everything has
  * its default settings.
  */
 @Command(
@@ -58,6 +58,13 @@ final class DisturbanceBenchmark extends Benchmark {
     private double stolen;
 
     @Option(
+            names = "--disk-writers",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "Processes that saturate the databases' disk (default: ${DEFAULT-VALUE}).")
+    private int diskWriters;
+
+    @Option(
             names = "--pause",
             paramLabel = "MILLISECONDS",
             defaultValue = "400",
@@ -86,7 +93,8 @@ final class DisturbanceBenchmark extends Benchmark {
     protected Conclusion measure(Path data) throws Exception {
         SlowCable.Latency far = new SlowCable.Latency(Duration.ofMillis(1), Duration.ofMillis(latency));
         try (SpreadSuite suite = SpreadSuite.start(data);
-                SpreadDatabase database = SpreadDatabase.start(suite, far)) {
+                SpreadDatabase database = SpreadDatabase.start(suite, far);
+                DiskLoad _ = new DiskLoad(data, diskWriters)) {
             return disturb(suite, database);
         }
     }

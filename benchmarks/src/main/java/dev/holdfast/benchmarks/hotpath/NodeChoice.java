@@ -81,7 +81,8 @@ public class NodeChoice {
 
     private @Nullable Response<ServiceInstance> choose(ClusterLoadBalancer balancer) {
         user++;
-        return balancer.choose(new DefaultRequest<>(new NodeRequest(user, Tried.NONE, Map.of(), null, true, null)))
+        return balancer.choose(
+                        new DefaultRequest<>(new NodeRequest(user, Tried.NONE, Map.of(), null, true, null, null)))
                 .block();
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.benchmarks.proxy.Peers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** All runs in numbers: errors are added up, latencies are medians. */
 record NodeKillSummary(List<NodeRun> runs) {
@@ -62,7 +63,18 @@ record NodeKillSummary(List<NodeRun> runs) {
             figures.add(prefix + "_p999_ms", group.latency(99.9));
             figures.add(prefix + "_longest_ms", group.latency(100));
         }
+        freezeP999("haproxy")
+                .ifPresent(peer -> freezeP999(Holdfast.NAME)
+                        .ifPresent(own -> figures.add("freeze_p999_ratio", (double) own / peer)));
         return figures;
+    }
+
+    private Optional<Long> freezeP999(String contender) {
+        return groups().stream()
+                .filter(group ->
+                        group.fault() == NodeFault.FREEZE && group.contender().equals(contender))
+                .findFirst()
+                .map(group -> group.latency(99.9));
     }
 
     private List<Group> groups() {

@@ -139,6 +139,21 @@ class FailoverController {
                         Optional.empty(), epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, caller)));
     }
 
+    @PostMapping("/failover/degrade")
+    @Operation(operationId = "degradeDurability", summary = "Restore writes without a standby", description = """
+            Lets a primary whose commits wait for a missing standby acknowledge them alone. Quorum durability and \
+            automatic failover resume when a standby has caught up. Requires the scope `admin`.""")
+    ResponseEntity<?> degrade(@PathVariable ClusterId id, @Valid @RequestBody DegradeRequest body, WriteRequest write) {
+        Force.requireAllowed("degrade", Optional.of(body.reason()));
+        String caller = Caller.current().name();
+        return ask(
+                write,
+                id,
+                Optional.of(body),
+                new FailoverDesk.Asked(
+                        Optional.empty(), epoch -> new OperatorRequest.Degrade(epoch, caller, body.reason())));
+    }
+
     @PostMapping("/failover/pause")
     @Operation(
             operationId = "pauseAutomaticFailover",

@@ -10,6 +10,7 @@ import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.Appointment;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
+import dev.holdfast.failover.promotion.FailoverReadiness;
 import dev.holdfast.failover.promotion.HookPlan;
 import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.failover.webhook.ServiceReports;
@@ -114,7 +115,11 @@ public final class FailoverDesk {
     }
 
     /** What came of a request: the primary as it is now, and why it was refused, if it was. */
-    record Outcome(ClusterPrimary primary, Optional<Refusal> refused) {
+    record Outcome(ClusterPrimary primary, Optional<Refusal> refused, List<String> warnings) {
+
+        Outcome(ClusterPrimary primary, Optional<Refusal> refused) {
+            this(primary, refused, List.of());
+        }
 
         static Outcome done(ClusterPrimary primary) {
             return new Outcome(primary, Optional.empty());
@@ -150,8 +155,10 @@ public final class FailoverDesk {
             PrimaryJournal.refused(change, stored, decision, request.operator());
             return new Outcome(stored, decision.refused());
         }
-        return Outcome.done(
-                decision.changes() ? PrimaryJournal.store(change, stored, decision, request.operator()) : stored);
+        return new Outcome(
+                decision.changes() ? PrimaryJournal.store(change, stored, decision, request.operator()) : stored,
+                Optional.empty(),
+                decider.warnings(facts.snapshot(stored)));
     }
 
     /** The operator answers for it that no other control plane keeps the cluster. */
@@ -329,6 +336,15 @@ public final class FailoverDesk {
                 .forEach((node, report) ->
                         report.position().ifPresent(position -> flushed.put(node, position.flushed())));
         return flushed;
+    }
+
+    FailoverReadiness readiness(ClusterId cluster) {
+        AgentSurvey.Answers answers = survey(cluster);
+        return store.read(view -> {
+            ClusterState.Members members = replicated(view, cluster);
+            return decider.readiness(
+                    PrimaryFacts.of(view, members, reports(members, answers)).snapshot(primary(view, cluster)));
+        });
     }
 
     ExplanationView explain(ClusterId cluster) {

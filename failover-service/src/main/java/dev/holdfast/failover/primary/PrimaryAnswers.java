@@ -45,7 +45,7 @@ final class PrimaryAnswers {
             write.preconditions()
                     .require("the primary of " + cluster, Optional.of(PrimaryView.version(change, current)));
             FailoverDesk.Outcome outcome = work.apply(change);
-            return new Answer(PrimaryView.of(change, outcome.primary()), outcome.refused());
+            return new Answer(PrimaryView.of(change, outcome.primary(), outcome.warnings()), outcome.refused());
         };
         if (write.dryRun()) {
             return rehearsed(store.rehearse(checked));

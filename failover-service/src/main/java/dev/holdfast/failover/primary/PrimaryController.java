@@ -3,6 +3,7 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.api.PrimaryView;
 import dev.holdfast.api.ReplicationView;
 import dev.holdfast.api.VersionTag;
+import dev.holdfast.failover.promotion.FailoverReadiness;
 import dev.holdfast.model.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import io.swagger.v3.oas.annotations.Operation;
@@ -46,6 +47,16 @@ class PrimaryController {
             description = "Queries every agent of a PostgreSQL cluster.")
     ReplicationView replication(@PathVariable ClusterId id) {
         return desk.replication(id);
+    }
+
+    @GetMapping("/readiness")
+    @Operation(
+            operationId = "getFailoverReadiness",
+            summary = "Get failover readiness",
+            description =
+                    "Queries every agent and reports whether a failover would succeed now, and what could be lost.")
+    FailoverReadiness readiness(@PathVariable ClusterId id) {
+        return desk.readiness(id);
     }
 
     @GetMapping("/explain")

@@ -32,7 +32,7 @@ import java.util.Optional;
 /**
  * What is known of a cluster with a replicated database, as the decider takes it.
  *
- * @param failingSince since when the checks fail by which the observers hold the primary UNHEALTHY; empty when they don't, and
+ * @param failingSince when an UNHEALTHY primary last passed a health check; empty for any other verdict, and
  *     where it doesn't matter
  * @param looked whether the cluster has been looked through in this epoch, or needs not be
  * @param operation that runs on the cluster; empty when none does, and where it doesn't matter
@@ -103,7 +103,9 @@ record PrimaryFacts(
                         .map(failedFor -> failedFor.compareTo(most) < 0 ? failedFor : most)
                         .max(Comparator.naturalOrder())
                         .map(health.since()::minus)
-                        .orElse(health.since()));
+                        .orElse(health.since())
+                        // The node may have failed just after the check before the first failed one.
+                        .minus(cluster.cluster().settings().check().interval()));
     }
 
     FailoverPolicy policy() {

@@ -5,6 +5,7 @@ import dev.holdfast.failover.driver.Driver;
 import dev.holdfast.failover.hook.DueHooks;
 import dev.holdfast.failover.promotion.Appointment;
 import dev.holdfast.failover.promotion.FailoverDecider;
+import dev.holdfast.failover.promotion.FailoverReadiness;
 import dev.holdfast.failover.promotion.FailoverSnapshot.Verification;
 import dev.holdfast.failover.promotion.Order;
 import dev.holdfast.failover.report.FailoverMetrics;
@@ -35,6 +36,7 @@ final class PrimaryKeeper implements AutoCloseable {
     private final FailoverMetrics metrics;
     private final HookKeeping hooks;
     private final ConsistencyKeeping consistency;
+    private final ReadinessJournal readinessJournal;
     private final FailoverDecider decider = new FailoverDecider();
     private volatile Optional<Verification> verification = Optional.empty();
     private String waitsFor = "";
@@ -47,6 +49,7 @@ final class PrimaryKeeper implements AutoCloseable {
         this.store = store;
         this.driver = driver;
         this.metrics = metrics;
+        this.readinessJournal = new ReadinessJournal(cluster, store);
         this.hooks = new HookKeeping(store, beside.hooks(), metrics);
         this.consistency = new ConsistencyKeeping(store, beside.checks(), metrics);
     }
@@ -126,6 +129,9 @@ final class PrimaryKeeper implements AutoCloseable {
                 || isStillIn(keeping.decision().record().number().epoch())) {
             give(orders);
         }
+        FailoverReadiness readiness = decider.readiness(facts.snapshot(stored.get()));
+        metrics.readiness(cluster, readiness);
+        readinessJournal.update(readiness, known.now(), lease);
     }
 
     /**

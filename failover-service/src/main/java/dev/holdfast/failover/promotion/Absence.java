@@ -47,20 +47,29 @@ record Absence(Situation situation) {
     }
 
     /**
-     * Since when the primary is lost, as far as is known of that by which it is held to be: the word of its agent, or the
-     * observers' checks. While the agent vouched for it, it wasn't.
+     * Returns the last time at which the primary was known to accept writes, by its agent or by the health checks.
      */
     Instant firstSign() {
+        Optional<Duration> stalled = situation.writesStalledFor(situation.primary());
+        Optional<AgentReport> report = situation.newest(situation.primary());
+        Instant reportedAt = now().minus(report.map(AgentReport::age).orElse(Duration.ZERO));
+        if (stalled.isPresent()) {
+            return reportedAt.minus(stalled.get());
+        }
         Optional<Instant> stopped = since();
         if (stopped.isPresent() || situation.snapshot().verdict() != HealthStatus.UNHEALTHY) {
             return stopped.orElse(now());
         }
-        return situation.isBlockedByItsService()
-                ? situation
-                        .newest(situation.primary())
-                        .map(report -> now().minus(report.age()))
-                        .orElse(now())
-                : situation.snapshot().failingSince().filter(now()::isAfter).orElse(now());
+        if (situation.isBlockedByItsService()) {
+            return reportedAt;
+        }
+        Instant lastGoodCheck =
+                situation.snapshot().failingSince().filter(now()::isAfter).orElse(now());
+        // Agents are polled more often than nodes are checked, so the last report of a silent one may be later.
+        boolean servedThen = report.filter(
+                        last -> last.isPrimary() && last.hearing().overdue())
+                .isPresent();
+        return servedThen && reportedAt.isAfter(lastGoodCheck) ? reportedAt : lastGoodCheck;
     }
 
     private Instant now() {

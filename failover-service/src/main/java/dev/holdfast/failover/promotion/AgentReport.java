@@ -2,6 +2,7 @@ package dev.holdfast.failover.promotion;
 
 import dev.holdfast.model.replication.Exposure;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.NodeConditions;
 import dev.holdfast.model.replication.NodeParameters;
 import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.replication.Position;
@@ -128,6 +129,10 @@ public record AgentReport(
 
     public Duration age() {
         return hearing.age();
+    }
+
+    NodeConditions conditions() {
+        return exposure.conditions();
     }
 
     boolean detached() {

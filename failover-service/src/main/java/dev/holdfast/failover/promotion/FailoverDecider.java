@@ -61,6 +61,13 @@ public final class FailoverDecider {
                     evidence(snapshot)));
             situation = situation.with(situation.record().withFailovers(List.of()));
         }
+        if (situation.snapshot().request().orElse(null) instanceof OperatorRequest.Degrade degrade
+                && new ReplicationSettings(situation).lacksStandbys()) {
+            events.add(degraded(situation, degrade.operator() + " requested it: " + degrade.reason()));
+            situation = situation
+                    .with(situation.record().with(new ReplicationSettings(situation).degraded()))
+                    .withoutRequest();
+        }
         situation = NodeServicing.asked(situation, events);
         for (Optional<FailoverEdge> edge = edge(situation); edge.isPresent(); edge = edge(situation)) {
             Situation left = situation;
@@ -86,6 +93,34 @@ public final class FailoverDecider {
     /** Why no failover would begin by itself if the primary were found lost now; empty when one would. */
     public Optional<Refusal> refusalToBegin(FailoverSnapshot snapshot) {
         return new Situation(snapshot.withoutPrimary(), rules).refusalToBegin();
+    }
+
+    /** Returns whether an automatic failover would succeed if the primary failed now, and what could be lost. */
+    public FailoverReadiness readiness(FailoverSnapshot snapshot) {
+        return new ReadinessAssessment(new Situation(snapshot, rules)).result();
+    }
+
+    /** Returns what the caller of the snapshot's request should know although it is accepted. */
+    public List<String> warnings(FailoverSnapshot snapshot) {
+        Situation situation = new Situation(snapshot, rules);
+        OperatorRequest request = snapshot.request().orElse(null);
+        if (request instanceof OperatorRequest.Switchover || request instanceof OperatorRequest.Failover) {
+            return new ReadinessAssessment(situation)
+                    .lostSlots(request.wanted())
+                    .map(FailoverReadiness.Condition::reason)
+                    .toList();
+        }
+        return request instanceof OperatorRequest.Degrade && !new ReplicationSettings(situation).lacksStandbys()
+                ? List.of("Nothing was changed, because commits are not waiting for a standby")
+                : List.of();
+    }
+
+    private static FailoverEvent degraded(Situation situation, String cause) {
+        return new FailoverEvent(
+                EventType.DURABILITY_DEGRADED,
+                situation.primary() + " acknowledges commits without a standby until one has caught up, because "
+                        + cause,
+                evidence(situation.snapshot()));
     }
 
     private static Optional<FailoverEdge> edge(Situation situation) {
@@ -142,7 +177,7 @@ public final class FailoverDecider {
                 .map(waits -> new Refusal(
                         Refusal.Code.TOO_FEW_STANDBYS,
                         "writes wait on " + waits.primary() + " until "
-                                + waits.reign().wanted() + " follow it"));
+                                + waits.reign().wanted() + " follow it, or until POST …/failover/degrade"));
     }
 
     /** What changes without any edge: the reason to be blocked, settings, lease, and doubts that are settled. */
@@ -165,6 +200,11 @@ public final class FailoverDecider {
             }
             case STEADY, REPOINTING, VERIFYING, RECOVERING -> {
                 Reign settings = new ReplicationSettings(situation).next();
+                if (settings.wanted().claimsNothing()
+                        && !record.reign().wanted().claimsNothing()
+                        && !situation.isDeclaredAsync()) {
+                    events.add(degraded(situation, "no standby is connected and onStandbyLoss is DEGRADE"));
+                }
                 if (!settings.equals(record.reign())) {
                     events.add(new FailoverEvent(
                             EventType.REPLICATION_CHANGED,

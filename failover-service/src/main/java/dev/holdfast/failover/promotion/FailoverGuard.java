@@ -19,11 +19,11 @@ enum FailoverGuard {
             situation -> request(situation) instanceof OperatorRequest.Cancel),
     PRIMARY_SUSPECT(
             "the observers hold the primary UNHEALTHY, or its agent knows that PostgreSQL has exited and the policy is to fail over,"
-                    + " or that it takes too long to start in its place; and it is not being restarted by order",
+                    + " or that it takes too long to start in its place, or that its storage has stalled; and it is not being restarted by order",
             Situation::isPrimarySuspect),
     PRIMARY_LOST(
             "the observers hold the primary UNHEALTHY, or PostgreSQL has exited on it and the policy is to fail over, or it takes too"
-                    + " long to start in its place; and its own agent doesn't vouch for it",
+                    + " long to start in its place, or its storage has stalled; and its own agent doesn't vouch for it",
             Situation::isPrimaryLost),
     WELL_AND_NOTHING_BEGUN(
             "the primary is HEALTHY and takes writes, and no operation is unfinished",

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param paused nothing begins by itself
  * @param parameters of the servers, as declared
  * @param verification what came of the newest {@code Verify}, if it was of this epoch
- * @param failingSince since when the checks fail by which the observers hold the primary UNHEALTHY; empty when they don't
+ * @param failingSince when an UNHEALTHY primary last passed a health check; empty for any other verdict
  * @param looked whether the cluster has been looked through in this epoch, or needs not be
  * @param operation that runs on the cluster, such as a rolling restart
  */

@@ -10,6 +10,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Reign;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,6 +82,7 @@ enum FailoverWork {
             case OperatorRequest.AcknowledgeFlapping ignored -> byItself(situation);
             case OperatorRequest.Reinitialise ignored -> byItself(situation);
             case OperatorRequest.Restart ignored -> byItself(situation);
+            case OperatorRequest.Degrade ignored -> byItself(situation);
         };
     }
 
@@ -100,6 +102,11 @@ enum FailoverWork {
     }
 
     private static String cause(Situation situation) {
+        Optional<Duration> stalled = situation.writesStalledFor(situation.primary());
+        if (stalled.isPresent()) {
+            return "the storage of " + situation.primary() + " has completed no write for "
+                    + stalled.get().toSeconds() + " s";
+        }
         if (situation.isPrimaryCrashed()) {
             return "PostgreSQL has exited on " + situation.primary();
         }

@@ -3,6 +3,7 @@ package dev.holdfast.failover.promotion;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.replication.FailoverHook.When;
+import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Handover;
 import dev.holdfast.model.replication.HookRun;
@@ -37,7 +38,8 @@ public final class HookPlan {
                     runs.failover().isPresent()
                             ? runs
                             : begun(
-                                    stored.cluster() + "-" + record.number().epoch(),
+                                    FailoverIds.of(
+                                            stored.cluster(), record.number().epoch()),
                                     runs,
                                     declared,
                                     handover.get(),

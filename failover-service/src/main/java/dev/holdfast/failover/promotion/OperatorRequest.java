@@ -21,6 +21,7 @@ public sealed interface OperatorRequest {
             case AcknowledgeFlapping ignored -> Optional.empty();
             case Reinitialise ignored -> Optional.empty();
             case Restart ignored -> Optional.empty();
+            case Degrade ignored -> Optional.empty();
         };
     }
 
@@ -48,6 +49,9 @@ public sealed interface OperatorRequest {
 
     /** The operator has looked into the many failovers, or into a store that was restored: automatic ones may go on. */
     record AcknowledgeFlapping(long epoch, String operator) implements OperatorRequest {}
+
+    /** Acknowledge commits without a standby until one has caught up. */
+    record Degrade(long epoch, String operator, String reason) implements OperatorRequest {}
 
     /** Replace a standby's data by a clone of the primary's. */
     record Reinitialise(long epoch, String operator, NodeId node, String reason) implements OperatorRequest {}

@@ -1,8 +1,11 @@
 package dev.holdfast.failover.promotion;
 
 import dev.holdfast.failover.promotion.AgentReport.Sender;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FailoverPolicy.OnStandbyLoss;
 import dev.holdfast.model.replication.Handover;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.Refusal;
 import dev.holdfast.model.replication.Reign;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.NodeId;
@@ -44,7 +47,68 @@ record ReplicationSettings(Situation situation) {
         return reign.withSettings(claim, next, situation.record().number().step() + 1);
     }
 
-    /** Without any standby in reach the settings stay: then writes wait, as they must. */
+    /** Returns why the primary may not be told to acknowledge commits without a standby. */
+    Optional<Refusal> refusalToDegrade() {
+        if (situation.record().phase() == FailoverPhase.FENCING
+                || !situation.reign().confirmed()) {
+            return Requests.running(situation);
+        }
+        if (situation.fresh(situation.primary()).isEmpty()) {
+            return Optional.of(new Refusal(
+                    Refusal.Code.NODE_SILENT, "the agent of the primary " + situation.primary() + " is unreachable"));
+        }
+        // Degrading gives up the proof that a lossless failover and the rollback check need.
+        return sender().isPresent()
+                        && situation.writesStalledFor(situation.primary()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Refusal(
+                                Refusal.Code.PRIMARY_NOT_WELL,
+                                situation.primary()
+                                        + " is not running as the primary with its synchronous settings in effect, or cannot write"));
+    }
+
+    /** Returns whether commits wait because too few synchronous standbys are connected to the primary. */
+    boolean lacksStandbys() {
+        Synchronous wanted = situation.reign().wanted();
+        return sender().filter(sender -> wanted.standbys().stream()
+                                .filter(sender.flushed()::containsKey)
+                                .count()
+                        < wanted.required())
+                .isPresent();
+    }
+
+    private Optional<Sender> sender() {
+        return situation
+                .freshOfEpoch(situation.primary())
+                .filter(AgentReport::isPrimary)
+                .flatMap(AgentReport::sender);
+    }
+
+    /** Returns the settings of a degraded primary. They are stored before PostgreSQL is told, which stops automatic failover. */
+    Reign degraded() {
+        return situation
+                .reign()
+                .withSettings(
+                        Synchronous.NONE,
+                        Synchronous.NONE,
+                        situation.record().number().step() + 1);
+    }
+
+    /** After a promotion, running standbys get time to connect. */
+    private boolean degradesAutomatically() {
+        return situation.policy().onStandbyLoss() == OnStandbyLoss.DEGRADE
+                && (situation.hasLasted(situation.policy().timing().promote())
+                        || (!situation.isSwitchover()
+                                && situation.others().stream().allMatch(this::isOutOfQuorum)));
+    }
+
+    private boolean isOutOfQuorum(NodeId node) {
+        return situation.isDelayed(node)
+                || situation.fresh(node).filter(report -> !report.isDown()).isEmpty();
+    }
+
+    /** Without a connected standby the settings stay and commits wait, unless the policy is to degrade. */
     private Synchronous desired(Sender sender) {
         boolean waitsForNobody = situation.reign().wanted().claimsNothing();
         boolean leased = situation.reign().lease().filter(Reign.Lease::taken).isPresent();
@@ -56,12 +120,17 @@ record ReplicationSettings(Situation situation) {
             boolean isMember = situation.reign().wanted().standbys().contains(node);
             Lsn flushed = sender.flushed().get(node);
             boolean caughtUp = isMember || (flushed != null && !flushed.isBefore(sender.since()));
-            if (flushed != null && caughtUp && !situation.record().doubtful().contains(node)) {
+            if (flushed != null
+                    && caughtUp
+                    && !situation.isDelayed(node)
+                    && !situation.record().doubtful().contains(node)) {
                 healthy.add(node);
             }
         }
         if (healthy.isEmpty()) {
-            return situation.reign().wanted();
+            return degradesAutomatically()
+                    ? Synchronous.NONE
+                    : situation.reign().wanted();
         }
         int required = Math.min(situation.policy().synchronousStandbys(), healthy.size());
         if (required == situation.policy().synchronousStandbys()) {

@@ -33,6 +33,7 @@ final class Requests {
             case AcknowledgeFlapping ignored -> Optional.empty();
             case OperatorRequest.Reinitialise clone -> NodeServicing.refusal(situation, clone);
             case OperatorRequest.Restart restart -> NodeServicing.refusal(situation, restart);
+            case OperatorRequest.Degrade ignored -> new ReplicationSettings(situation).refusalToDegrade();
             case Cancel ignored -> refusalOfCancel(situation);
             case Failover failover -> refusalOfFailover(situation, failover);
             case Switchover switchover -> refusalOfSwitchover(situation, switchover);

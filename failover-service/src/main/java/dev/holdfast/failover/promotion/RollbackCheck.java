@@ -21,22 +21,26 @@ record RollbackCheck(Situation situation) {
      * admit clients without them anyway.
      */
     boolean mustWait() {
-        List<NodeId> standbys = standbys();
-        long known = standbys.stream()
-                .flatMap(node -> situation.fresh(node).stream())
-                .filter(report -> !mayReportPositionSoon(report))
+        List<Optional<AgentReport>> possible = standbys().stream()
+                .map(situation::fresh)
+                .filter(report -> report.map(this::mayReportPosition).orElse(true))
+                .toList();
+        long known = possible.stream()
+                .flatMap(Optional::stream)
+                .filter(report -> report.postgres() == AgentReport.Postgres.RUNNING)
                 .count();
         return !situation.isDeclaredAsync()
-                && known < Math.min(situation.reign().claimed().required(), standbys.size());
+                && known < Math.min(situation.reign().claimed().required(), possible.size());
     }
 
     /**
      * A standby whose agent has just started gets time to start its server. Any other standby that is not running may
      * need the primary first, for example to finish a rewind, so waiting for it could deadlock.
      */
-    private boolean mayReportPositionSoon(AgentReport report) {
+    private boolean mayReportPosition(AgentReport report) {
         return switch (report.postgres()) {
-            case RUNNING, ABSENT, FENCED -> false;
+            case RUNNING -> true;
+            case ABSENT, FENCED -> false;
             case STOPPED, CRASHED, STARTING, UP ->
                 report.clock().reading().compareTo(situation.policy().timing().start()) < 0;
         };

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The questions that guards, work and orders ask of the facts. */
 record Situation(FailoverSnapshot snapshot, Rules rules) {
@@ -122,9 +123,21 @@ record Situation(FailoverSnapshot snapshot, Rules rules) {
                         || isPrimaryStuck());
     }
 
-    /** Whether its server doesn't run, and has taken longer to start in its place than it may. */
+    /** Returns whether the primary's agent knows that it cannot commit: its restart takes too long, or its storage has stalled. */
     boolean isPrimaryStuck() {
-        return new Absence(this).isTooLong();
+        return new Absence(this).isTooLong() || writesStalledFor(primary()).isPresent();
+    }
+
+    /** Returns how long the node's storage has completed no write; empty if it works or the node is unreachable. */
+    Optional<Duration> writesStalledFor(NodeId node) {
+        return fresh(node).flatMap(report -> report.conditions().writesStalledFor());
+    }
+
+    /** A delayed standby starts no WAL receiver while it delays a commit, so it cannot follow a new primary in time. */
+    boolean isDelayed(NodeId node) {
+        return newest(node)
+                .filter(report -> report.conditions().applyDelay().isPositive())
+                .isPresent();
     }
 
     /**
@@ -134,6 +147,7 @@ record Situation(FailoverSnapshot snapshot, Rules rules) {
      */
     boolean isPrimaryServing() {
         return !isByFence()
+                && writesStalledFor(primary()).isEmpty()
                 && newest(primary())
                         .filter(report -> isAnswering(report) && report.isPrimary() && isOfEpoch(report))
                         .filter(report -> isWithoutClaims() || isNewlyFollowed() || isAcknowledged(report))
@@ -199,6 +213,7 @@ record Situation(FailoverSnapshot snapshot, Rules rules) {
     boolean isPrimaryWell() {
         return refusalToRely().isEmpty()
                 && snapshot.verdict() == HealthStatus.HEALTHY
+                && writesStalledFor(primary()).isEmpty()
                 && fresh(primary()).filter(AgentReport::isPrimary).isPresent();
     }
 
@@ -268,6 +283,7 @@ record Situation(FailoverSnapshot snapshot, Rules rules) {
                 .filter(node -> !record().doubtful().contains(node))
                 .filter(node ->
                         fresh(node).filter(AgentReport::isConsistentStandby).isPresent())
+                .filter(node -> writesStalledFor(node).isEmpty())
                 .toList();
     }
 
@@ -312,7 +328,6 @@ record Situation(FailoverSnapshot snapshot, Rules rules) {
 
     /** Why a failover does not begin by itself; empty when it may. */
     Optional<Refusal> refusalToBegin() {
-        Instant now = snapshot.now();
         Optional<Refusal> unreliable = refusalToRely();
         if (unreliable.isPresent()) {
             return unreliable;
@@ -346,22 +361,39 @@ record Situation(FailoverSnapshot snapshot, Rules rules) {
                             + ", and its own agent says that it serves as the primary"
                             + (isWithoutClaims() ? "" : " and enough standbys receive from it"));
         }
-        if (now.isBefore(record().notBefore())) {
-            return refusal(Refusal.Code.GIVEN_UP_RECENTLY, "the last try was given up; the next begins later");
-        }
-        FailoverPolicy.Flapping flapping = policy().flapping();
-        long recent = record().failovers().stream()
-                .filter(at -> at.plus(flapping.window()).isAfter(now))
-                .count();
-        if (reign().confirmed() && recent >= flapping.limit()) {
-            return refusal(
-                    Refusal.Code.FLAPPING,
-                    recent + " automatic failovers within " + flapping.window()
-                            + "; an operator has to acknowledge them before the next");
-        }
-        Optional<Refusal> refused = refusalOfStandbys();
+        Optional<Refusal> refused =
+                refusalOfBackoff().or(this::refusalOfFlapping).or(this::refusalOfStandbys);
         // A server that is on its way is not stopped for a candidate that may not be promoted then.
         return refused.isPresent() || !isPrimaryStuck() ? refused : new Candidates(this).refusalOfReady();
+    }
+
+    /** Returns the wait after an aborted attempt, with the errors that agents report. */
+    Optional<Refusal> refusalOfBackoff() {
+        if (!snapshot.now().isBefore(record().notBefore())) {
+            return Optional.empty();
+        }
+        String causes = snapshot.members().stream()
+                .flatMap(member -> fresh(member.id())
+                        .flatMap(report -> report.conditions().commandFailure())
+                        .map(failure -> "; " + member.id() + ": " + failure)
+                        .stream())
+                .collect(Collectors.joining());
+        return refusal(
+                Refusal.Code.GIVEN_UP_RECENTLY,
+                "the last attempt was aborted, and the next starts at " + record().notBefore() + causes);
+    }
+
+    Optional<Refusal> refusalOfFlapping() {
+        FailoverPolicy.Flapping flapping = policy().flapping();
+        long recent = record().failovers().stream()
+                .filter(at -> at.plus(flapping.window()).isAfter(snapshot.now()))
+                .count();
+        return reign().confirmed() && recent >= flapping.limit()
+                ? refusal(
+                        Refusal.Code.FLAPPING,
+                        recent + " automatic failovers within " + flapping.window()
+                                + "; an operator has to acknowledge them before the next")
+                : Optional.empty();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.holdfast.failover.report;
 
 import dev.holdfast.failover.consistency.CheckResult;
+import dev.holdfast.failover.promotion.FailoverReadiness;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRun;
@@ -32,6 +33,7 @@ public final class FailoverMetrics {
     private final ClusterStateStore store;
     private final ServicingMetrics servicing;
     private final ReplicationMetrics replication;
+    private final ReadinessMetrics readiness;
     private final Map<ClusterId, Kept> kept = new HashMap<>();
 
     /** @param counted the version of the primary up to which ended failovers are counted */
@@ -42,6 +44,7 @@ public final class FailoverMetrics {
         this.store = store;
         this.servicing = new ServicingMetrics(registry);
         this.replication = new ReplicationMetrics(registry);
+        this.readiness = new ReadinessMetrics(registry);
     }
 
     /** Notes the primary of a cluster that is kept here, as stored. What had ended at the first call is not counted. */
@@ -64,9 +67,15 @@ public final class FailoverMetrics {
         replication.lag(members, bytes);
     }
 
+    /** Exports the current failover readiness of a cluster that this replica owns. */
+    public void readiness(ClusterId cluster, FailoverReadiness current) {
+        readiness.update(cluster, current);
+    }
+
     /** The cluster is not kept here any more. */
     public void leaves(ClusterId cluster) {
         replication.leaves(cluster);
+        readiness.remove(cluster);
         servicing.leaves(cluster);
         Optional.ofNullable(kept.remove(cluster)).ifPresent(known -> registry.remove(known.gauge()));
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /**
  * One failover, switchover or activation of a spare, as the journal has it.
  *
- * @param id the cluster and the epoch in which it began
+ * @param id the cluster and the epoch in which it began, such as {@code orders-failover-2}
  * @param kind AUTOMATIC_FAILOVER, MANUAL_FAILOVER, SWITCHOVER or SPARE_ACTIVATION, as it was begun
  * @param operation its kind and why it was begun
  * @param startedBy an operator, or failover-service
@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
  * @param rejoined former primaries that are back, the first first; or the node whose place a spare took
  * @param verification what was found out after the promotion; empty until then
  * @param phases how long each took, in the order in which they came
- * @param outage from the first sign of the loss, or the start, until enough standbys followed for writes to be acknowledged
- *     again; empty while they don't, and of a spare's activation, during which other nodes serve
+ * @param outage from the last time at which the primary was known to accept writes, or from the operator's request, to the
+ *     first verified write on the new primary; empty until then, and of a spare's activation, during which other nodes serve
  * @param revisions the journal's events about it
  */
 public record FailoverReport(

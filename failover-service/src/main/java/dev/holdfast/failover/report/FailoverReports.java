@@ -8,6 +8,7 @@ import dev.holdfast.failover.report.FailoverReport.Write;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
@@ -203,7 +204,7 @@ final class FailoverReports {
         all.addAll(events);
         Instant lost = suspected.map(FailoverReports::lostSince).orElse(start.at());
         return new FailoverReport(
-                cluster + "-" + start.entry().evidence().get("epoch"),
+                FailoverIds.of(cluster, number(start, "epoch").orElseThrow()),
                 cluster,
                 state,
                 text(start, "kind").orElse("unknown"),
@@ -223,7 +224,7 @@ final class FailoverReports {
                 List.of(),
                 write(events).map(write -> new Verification(write, Optional.empty(), List.of(), List.of())),
                 phases(all, ended),
-                Optional.ofNullable(newest.get(EventType.FAILOVER_VERIFYING))
+                Optional.ofNullable(newest.get(EventType.FAILOVER_RECOVERING))
                         .map(event -> Duration.between(lost, event.at())),
                 all.stream().map(event -> event.revision().value()).toList());
     }

@@ -4,9 +4,9 @@ import dev.holdfast.api.Page;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.DnsLabel;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -68,20 +68,13 @@ class FailoversController {
             Includes phase durations, the write outage, data loss, consistency checks and how former primaries \
             rejoined.""")
     FailoverReport failover(@PathVariable String id) {
-        return cluster(id).map(Optional::of).map(this::reports).orElse(List.of()).stream()
+        return FailoverIds.cluster(id).map(Optional::of).map(this::reports).orElse(List.of()).stream()
                 .filter(report -> report.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.FAILOVER_NOT_FOUND,
                         "There is no failover " + id
                                 + " as far as the journal goes back; GET /api/v1/failovers lists them."));
-    }
-
-    /** Of whose failover it is the id; empty when it is none at all. */
-    private static Optional<ClusterId> cluster(String id) {
-        return Optional.of(id.substring(0, Math.max(0, id.lastIndexOf('-'))))
-                .filter(name -> name.matches(DnsLabel.PATTERN))
-                .map(ClusterId::new);
     }
 
     private List<FailoverReport> reports(Optional<ClusterId> cluster) {

@@ -7,6 +7,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.ClusterSpares.Activation;
 import dev.holdfast.model.replication.FailoverHook.When;
+import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FailoverPolicy.Timing;
 import dev.holdfast.model.replication.Handover;
@@ -234,7 +235,7 @@ final class SpareDraft {
     }
 
     private String id(long began) {
-        return snapshot.stored().cluster() + "-" + began;
+        return FailoverIds.of(snapshot.stored().cluster(), began);
     }
 
     private static String inPlace(Takeover takeover) {

@@ -106,13 +106,13 @@ class FailoverApiTest extends FailoverApi {
                 .andExpect(jsonPath("$.epoch").value(2))
                 .andExpect(jsonPath("$.handover.kind").value("MANUAL_FAILOVER"))
                 .andExpect(jsonPath("$.handover.cause").value("a-operate asked: disk"));
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-2")))
+        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.state").value("RUNNING"));
         sweepUntil(() -> WORLD.isWhole(db));
 
         assertThat(WORLD.agent(db, "c").isPrimary()).isTrue();
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-2")))
+        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
                 .andExpect(jsonPath("$.state").value("COMPLETED"))
                 .andExpect(jsonPath("$.kind").value("MANUAL_FAILOVER"))
                 .andExpect(jsonPath("$.startedBy").value("a-operate"))
@@ -134,7 +134,7 @@ class FailoverApiTest extends FailoverApi {
         command("operate", "/failover/cancel", "").andExpect(status().isAccepted());
 
         assertThat(WORLD.types(db)).contains(EventType.FAILOVER_CANCELLED);
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-2")))
+        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
                 .andExpect(jsonPath("$.state").value("CANCELLED"));
     }
 
@@ -308,7 +308,7 @@ class FailoverApiTest extends FailoverApi {
         String next = JsonPath.read(
                 mvc.perform(as("read", get(list)))
                         .andExpect(status().isOk())
-                        .andExpect(jsonPath("$.items[*].id", contains(db + "-4", db + "-3")))
+                        .andExpect(jsonPath("$.items[*].id", contains(db + "-failover-4", db + "-failover-3")))
                         .andExpect(jsonPath("$.items[*].state", contains("COMPLETED", "COMPLETED")))
                         .andReturn()
                         .getResponse()
@@ -316,14 +316,15 @@ class FailoverApiTest extends FailoverApi {
                 "$.next");
 
         mvc.perform(as("read", get(list + "&after=" + next)))
-                .andExpect(jsonPath("$.items[*].id", contains(db + "-2")))
+                .andExpect(jsonPath("$.items[*].id", contains(db + "-failover-2")))
                 .andExpect(jsonPath("$.next").doesNotExist());
-        mvc.perform(as("read", get("/api/v1/failovers"))).andExpect(jsonPath("$.items[*].id", hasItem(db + "-2")));
+        mvc.perform(as("read", get("/api/v1/failovers")))
+                .andExpect(jsonPath("$.items[*].id", hasItem(db + "-failover-2")));
         mvc.perform(as("read", get("/api/v1/failovers?cluster=other"))).andExpect(jsonPath("$.items", hasSize(0)));
         mvc.perform(as("read", get("/api/v1/failovers?after=x")))
                 .andExpect(status().isBadRequest())
                 .andExpect(jsonPath("$.errors[0].field").value("after"));
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-99")))
+        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-99")))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("failover-not-found"));
     }

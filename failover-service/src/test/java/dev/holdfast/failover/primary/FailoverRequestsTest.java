@@ -64,7 +64,7 @@ class FailoverRequestsTest extends FailoverApi {
         command("admin", "/failover", "{\"allowDataLoss\": true, \"reason\": \"the disks burn\"}")
                 .andExpect(status().isAccepted())
                 .andExpect(jsonPath("$.handover.allowDataLoss").value("the disks burn"));
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-2")))
+        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
                 .andExpect(jsonPath("$.allowDataLoss").value("the disks burn"));
     }
 

@@ -139,7 +139,7 @@ class HookKeepingTest {
 
         assertThat(fencedWhenAsked).containsExactly(false, false);
         assertThat(server.calls("/ask")).singleElement().satisfies(call -> {
-            assertThat(call.key()).isEqualTo("db-" + (epoch + 1) + "-ask");
+            assertThat(call.key()).isEqualTo("db-failover-" + (epoch + 1) + "-ask");
             assertThat(call.told("reason")).contains("me asked", "new kernel");
         });
         assertThat(server.calls("/tell")).singleElement().satisfies(call -> {
@@ -176,7 +176,7 @@ class HookKeepingTest {
                 .singleElement()
                 .satisfies(event -> assertThat(event.entry().evidence())
                         .containsEntry("hook", "ask")
-                        .containsEntry("failover", "db-" + (epoch + 1)));
+                        .containsEntry("failover", "db-failover-" + (epoch + 1)));
         assertThat(server.calls("/tell"))
                 .singleElement()
                 .satisfies(call -> assertThat(call.told("outcome")).isEqualTo("CANCELLED"));
@@ -187,7 +187,7 @@ class HookKeepingTest {
     void theHooksBeforeASwitchoverAreCalledAlsoWhenTheStoreWasRestoredToTheMiddleOfAnother() {
         declare(hook("ask", When.BEFORE, OnFailure.REFUSE));
         replica();
-        ClusterPrimary backup = world.primary(DB).withHooks(HookRuns.NONE.running("db-1"));
+        ClusterPrimary backup = world.primary(DB).withHooks(HookRuns.NONE.running("db-failover-1"));
         long first = world.epoch(DB);
         switchOver();
         world.await(DB, () -> isDone(first) && world.isWhole(DB));
@@ -208,7 +208,7 @@ class HookKeepingTest {
 
         assertThat(server.calls("/ask"))
                 .extracting(HookServer.Call::key)
-                .containsExactly("db-" + (first + 1) + "-ask", "db-" + (second + 1) + "-ask");
+                .containsExactly("db-failover-" + (first + 1) + "-ask", "db-failover-" + (second + 1) + "-ask");
     }
 
     @Test
@@ -274,7 +274,9 @@ class HookKeepingTest {
         world.await(DB, () -> isDone(epoch));
 
         assertThat(server.calls("/tell").size()).isGreaterThan(1);
-        assertThat(server.calls("/tell")).extracting(HookServer.Call::key).containsOnly("db-" + (epoch + 1) + "-tell");
+        assertThat(server.calls("/tell"))
+                .extracting(HookServer.Call::key)
+                .containsOnly("db-failover-" + (epoch + 1) + "-tell");
         assertThat(world.types(DB).stream()
                         .filter(type -> type == EventType.HOOK_CALLED)
                         .count())

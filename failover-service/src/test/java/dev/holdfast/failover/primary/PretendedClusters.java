@@ -186,7 +186,8 @@ final class PretendedClusters {
                 POLICY.timing(),
                 POLICY.flapping(),
                 List.of(),
-                new FailoverPolicy.Verification(checks, Duration.ofSeconds(1)));
+                new FailoverPolicy.Verification(checks, Duration.ofSeconds(1)),
+                FailoverPolicy.OnStandbyLoss.WAIT);
         declare(
                 cluster,
                 Redundancy.ACTIVE_PASSIVE,

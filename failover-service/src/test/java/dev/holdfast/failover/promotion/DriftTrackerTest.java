@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.Drift;
 import dev.holdfast.model.replication.Exposure;
+import dev.holdfast.model.replication.NodeConditions;
 import dev.holdfast.model.replication.OpenLoss;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +28,8 @@ class DriftTrackerTest {
     }
 
     private void withDrift(Runnable report, Drift... drift) {
-        facts.exposure = new Exposure(Optional.empty(), Optional.empty(), List.of(), List.of(drift));
+        facts.exposure =
+                new Exposure(Optional.empty(), Optional.empty(), List.of(), List.of(drift), NodeConditions.NONE);
         report.run();
         facts.exposure = Exposure.NONE;
     }

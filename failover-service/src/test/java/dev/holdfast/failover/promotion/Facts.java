@@ -8,6 +8,7 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.replication.Exposure;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.NodeConditions;
 import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Promotable;
@@ -223,6 +224,17 @@ final class Facts {
                         report.exposure(),
                         upkeep,
                         report.hearing()));
+    }
+
+    /** Makes the reports in {@code reporting} with these conditions. */
+    void with(NodeConditions conditions, Runnable reporting) {
+        exposure = new Exposure(Optional.empty(), Optional.empty(), List.of(), List.of(), conditions);
+        reporting.run();
+        exposure = Exposure.NONE;
+    }
+
+    FailoverReadiness readiness() {
+        return new FailoverDecider().readiness(snapshot());
     }
 
     /** The primary is gone, and everybody agrees. */

@@ -94,7 +94,7 @@ class HookPlanTest {
     void whatComesBeforeIsDueWithTheStartAndWhatComesAfterOnceWritesAreVerified() {
         begin(Handover.Kind.AUTOMATIC_FAILOVER);
         assertThat(due()).containsExactly("ask", "prepare");
-        assertThat(run("ask").key()).isEqualTo("db-7-ask");
+        assertThat(run("ask").key()).isEqualTo("db-failover-7-ask");
         assertThat(run("ask").outcome()).isEqualTo(Outcome.BEGUN);
 
         called("ask");
@@ -123,7 +123,7 @@ class HookPlanTest {
         assertThat(due()).isEmpty();
         decide(8, FailoverPhase.RECOVERING, tried, EventType.FAILOVER_RECOVERING);
 
-        assertThat(run("tell").failover()).isEqualTo("db-7");
+        assertThat(run("tell").failover()).isEqualTo("db-failover-7");
         assertThat(run("tell").epoch()).isEqualTo(8);
     }
 

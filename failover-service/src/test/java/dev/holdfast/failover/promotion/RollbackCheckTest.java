@@ -55,6 +55,8 @@ class RollbackCheckTest {
     @Test
     void doesNotWaitForStandbysThatHaveNoData() {
         facts.stopped(B, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
+        assertThat(resumeOrders()).as("c may be ahead").isEmpty();
+        facts.stopped(C, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
 
         assertThat(resumeOrders()).containsExactly(new Order.Resume(A, facts.record.number()));
     }
@@ -62,6 +64,7 @@ class RollbackCheckTest {
     @Test
     void doesNotWaitForeverForAStandbyThatCannotStart() {
         facts.uptime = facts.policy.timing().start();
+        facts.stopped(C, Role.STANDBY, Postgres.FENCED, false, 0, 0);
         facts.stopped(B, Role.STANDBY, Postgres.STARTING, false, 0, 0);
 
         assertThat(resumeOrders()).containsExactly(new Order.Resume(A, facts.record.number()));

@@ -56,7 +56,7 @@ class FailoverMetricsTest {
     }
 
     private void failover(long epoch, EventType end) {
-        for (EventType type : List.of(EventType.FAILOVER_STARTED, EventType.FAILOVER_VERIFYING, end)) {
+        for (EventType type : List.of(EventType.FAILOVER_STARTED, EventType.FAILOVER_RECOVERING, end)) {
             metrics.keeps(event(type, epoch));
         }
     }

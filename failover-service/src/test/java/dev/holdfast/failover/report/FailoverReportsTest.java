@@ -65,14 +65,14 @@ class FailoverReportsTest {
         event(5000, EventType.FAILOVER_COMPLETED, 2, B);
 
         assertThat(FailoverReports.of(events)).singleElement().satisfies(report -> {
-            assertThat(report.id()).isEqualTo("db-2");
+            assertThat(report.id()).isEqualTo("db-failover-2");
             assertThat(report.state()).isEqualTo(FailoverReport.State.COMPLETED);
             assertThat(report.kind()).isEqualTo("AUTOMATIC_FAILOVER");
             assertThat(report.former()).contains(new NodeId(A));
             assertThat(report.primary()).contains(new NodeId(B));
             assertThat(report.loss()).contains("no acknowledged write");
             assertThat(report.allowDataLoss()).isEmpty();
-            assertThat(report.outage()).contains(Duration.ofMillis(500));
+            assertThat(report.outage()).contains(Duration.ofMillis(510));
             assertThat(report.phases())
                     .extracting(FailoverReport.Phase::name)
                     .containsExactly("detect", "fence", "promote", "route", "verify", "recover");
@@ -100,13 +100,13 @@ class FailoverReportsTest {
 
         List<FailoverReport> reports = FailoverReports.of(events);
 
-        assertThat(reports).extracting(FailoverReport::id).containsExactly("db-3", "db-2");
+        assertThat(reports).extracting(FailoverReport::id).containsExactly("db-failover-3", "db-failover-2");
         assertThat(reports)
                 .extracting(FailoverReport::state)
                 .containsExactly(FailoverReport.State.COMPLETED, FailoverReport.State.INTERRUPTED);
         assertThat(reports)
                 .extracting(report -> report.outage().orElseThrow())
-                .containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(1));
+                .containsExactly(Duration.ofMillis(1100), Duration.ofMillis(1100));
         assertThat(reports)
                 .extracting(report -> report.loss().orElseThrow())
                 .containsExactly("no acknowledged write", "70 bytes and more");
@@ -149,7 +149,8 @@ class FailoverReportsTest {
     void theOutageBeginsWithTheFirstSignOfTheLossAndNotWithTheDecision() {
         event(700, EventType.PRIMARY_SUSPECTED, 1, A, Map.of("lostSince", START.toString()));
         event(700, EventType.FAILOVER_STARTED, 2, A);
-        event(900, EventType.FAILOVER_VERIFYING, 2, B);
+        event(800, EventType.FAILOVER_VERIFYING, 2, B);
+        event(900, EventType.FAILOVER_RECOVERING, 2, B);
 
         FailoverReport report = FailoverReports.of(events).getFirst();
 
@@ -301,7 +302,7 @@ class FailoverReportsTest {
         event(30, EventType.FAILOVER_BLOCKED, 3, B);
 
         assertThat(FailoverReports.of(events)).singleElement().satisfies(report -> {
-            assertThat(report.id()).isEqualTo("db-2");
+            assertThat(report.id()).isEqualTo("db-failover-2");
             assertThat(report.attempts()).isEqualTo(2);
             assertThat(report.state()).isEqualTo(FailoverReport.State.BLOCKED);
             assertThat(report.outage()).isEmpty();
@@ -320,8 +321,10 @@ class FailoverReportsTest {
         assertThat(FailoverReports.of(events))
                 .extracting(FailoverReport::id, FailoverReport::state, FailoverReport::suspectedAt)
                 .containsExactly(
-                        org.assertj.core.groups.Tuple.tuple("db-3", FailoverReport.State.RUNNING, Optional.empty()),
-                        org.assertj.core.groups.Tuple.tuple("db-2", FailoverReport.State.CANCELLED, Optional.empty()));
+                        org.assertj.core.groups.Tuple.tuple(
+                                "db-failover-3", FailoverReport.State.RUNNING, Optional.empty()),
+                        org.assertj.core.groups.Tuple.tuple(
+                                "db-failover-2", FailoverReport.State.CANCELLED, Optional.empty()));
     }
 
     @Test

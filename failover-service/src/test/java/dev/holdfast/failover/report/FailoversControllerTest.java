@@ -39,7 +39,7 @@ class FailoversControllerTest {
             start("busy", epoch);
         }
 
-        assertThat(failovers.failover("quiet-one-2").cluster()).isEqualTo(new ClusterId("quiet-one"));
+        assertThat(failovers.failover("quiet-one-failover-2").cluster()).isEqualTo(new ClusterId("quiet-one"));
         assertThat(failovers
                         .failovers(Optional.of(new ClusterId("quiet-one")), 10, Optional.empty())
                         .items())
@@ -48,7 +48,7 @@ class FailoversControllerTest {
 
     @Test
     void whatIsNoIdOfAFailoverIsNotFound() {
-        for (String id : new String[] {"quiet-one-2", "2", "-2", "quiet", "NOT-2", "quiet-"}) {
+        for (String id : new String[] {"quiet-one-failover-2", "2", "-2", "quiet", "NOT-2", "quiet-"}) {
             assertThatThrownBy(() -> failovers.failover(id)).as(id).isInstanceOf(ProblemException.class);
         }
     }

@@ -173,7 +173,7 @@ class TakeoverTest {
         assertThat(active()).containsExactly(T);
         assertThat(hooks()).containsExactly("before BEGUN", "after COMPLETED");
         assertThat(stored.work().hooks()).allSatisfy(run -> {
-            assertThat(run.failover()).isEqualTo("shop-1");
+            assertThat(run.failover()).isEqualTo("shop-failover-1");
             assertThat(run.kind()).isEqualTo(Handover.Kind.SPARE_ACTIVATION);
             assertThat(run.from()).contains(A);
             assertThat(run.to()).contains(T);

@@ -110,7 +110,8 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
 
     /** Whether {@code asked} is the one node that the request's user is kept on, and can take requests still. */
     public boolean isKeptAt(NodeRequest wanted, Target asked) {
-        return wanted.session() != null && subset(wanted).isKeptAt(wanted, asked);
+        return (wanted.session() != null || wanted.boundNode() != null)
+                && subset(wanted).isKeptAt(wanted, asked);
     }
 
     /** Whether requests of nobody in particular are spread over all nodes, as too few are fit. */

@@ -28,6 +28,12 @@ record Sessions(StickyCookie.Scope keeps, Map<String, Target> byToken) {
     /** An untried target that has room where the user has been; null when there is none. */
     @Nullable
     Target pick(Tiers tiers, NodeRequest wanted, Predicate<Target> hasRoom) {
+        if (wanted.boundNode() != null) {
+            return tiers.pick(
+                    wanted.key(),
+                    wanted.tried(),
+                    hasRoom.and(target -> target.id().equals(wanted.boundNode())));
+        }
         Target known = find(wanted);
         if (known == null) {
             return null;

@@ -112,7 +112,12 @@ final class SubsetBalancer {
 
     boolean isKeptAt(NodeRequest wanted, Target asked) {
         Selection current = selection();
-        return current != null && current.sessions().isAt(wanted, asked);
+        if (current == null) {
+            return false;
+        }
+        return asked.id().equals(wanted.boundNode())
+                ? current.tiers().hasUntried(Tried.NONE, target -> target.id().equals(asked.id()))
+                : current.sessions().isAt(wanted, asked);
     }
 
     boolean isInPanic() {

@@ -5,7 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The directives of a {@code Cache-Control} header, by their names in lower case; the first of a name counts. */
 record CacheControl(Map<String, String> directives) {
@@ -16,6 +20,14 @@ record CacheControl(Map<String, String> directives) {
     private static final long LONGEST_SECONDS = Integer.MAX_VALUE;
 
     private static final int MAX_DIGITS = 10;
+
+    private static final Pattern DICTIONARY_MEMBER = Pattern.compile(
+            "(?<name>[a-z*][a-z0-9_.*-]*+)(?:=(?<value>\"[^\"]*+\"|[^\\s,;\"]++))?(?:;[^,]*+)?[ \t]*+(?:,[ \t]*+(?!$)|$)");
+
+    private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,15}");
+
+    private static final Set<String> IN_SECONDS =
+            Set.of("max-age", "s-maxage", "stale-while-revalidate", "stale-if-error");
 
     CacheControl {
         directives = Map.copyOf(directives);
@@ -29,6 +41,31 @@ record CacheControl(Map<String, String> directives) {
         Map<String, String> directives = new HashMap<>();
         lines.forEach(line -> read(line, directives));
         return new CacheControl(directives);
+    }
+
+    /**
+     * Parses {@code CDN-Cache-Control}, which is a structured field dictionary (RFC 9213, section 2.1).
+     *
+     * @return empty if the header is absent, empty or malformed, in which case it must be ignored
+     */
+    static Optional<CacheControl> targeted(List<String> lines) {
+        Map<String, String> directives = new HashMap<>();
+        String field = String.join(",", lines);
+        Matcher member = DICTIONARY_MEMBER.matcher(field);
+        for (int next = 0; next < field.length(); next = member.end()) {
+            if (!member.region(next, field.length()).lookingAt()) {
+                return Optional.empty();
+            }
+            String name = member.group("name");
+            String value = Objects.requireNonNullElse(member.group("value"), "");
+            if (IN_SECONDS.contains(name) && !INTEGER.matcher(value).matches()) {
+                return Optional.empty();
+            }
+            // In a dictionary, the last occurrence of a name counts, and ?0 is false.
+            directives.put(name, value);
+            directives.remove(name, "?0");
+        }
+        return field.isEmpty() ? Optional.empty() : Optional.of(new CacheControl(directives));
     }
 
     private static void read(String line, Map<String, String> into) {

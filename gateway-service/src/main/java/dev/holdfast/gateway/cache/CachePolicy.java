@@ -2,7 +2,9 @@ package dev.holdfast.gateway.cache;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +48,13 @@ final class CachePolicy {
     private static final List<String> OF_BODY =
             List.of(HttpHeaders.CONTENT_LENGTH, HttpHeaders.CONTENT_ENCODING, HttpHeaders.CONTENT_RANGE);
 
+    /** IMF-fixdate (RFC 9110, section 5.6.7). The JDK's RFC 1123 format also accepts offsets and single digits. */
+    private static final DateTimeFormatter HTTP_DATE = new DateTimeFormatterBuilder()
+            .parseCaseInsensitive()
+            .appendPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'")
+            .toFormatter(Locale.US)
+            .withZone(ZoneOffset.UTC);
+
     private CachePolicy() {}
 
     /** Whether a GET or HEAD has nothing to do with the cache. */
@@ -64,7 +73,7 @@ final class CachePolicy {
      * @param received when it came, for answers that have no date
      */
     static Optional<Freshness> freshness(HttpHeaders request, int status, HttpHeaders answer, Instant received) {
-        CacheControl control = CacheControl.of(answer.getOrEmpty(HttpHeaders.CACHE_CONTROL));
+        CacheControl control = control(answer);
         if (!KEPT.contains(status)
                 || control.has("no-store")
                 || control.has("private")
@@ -85,6 +94,15 @@ final class CachePolicy {
         return allowed && useful ? Optional.of(freshness) : Optional.empty();
     }
 
+    /** Returns the directives for this cache: a valid {@code CDN-Cache-Control} replaces {@code Cache-Control} (RFC 9213). */
+    static CacheControl control(HttpHeaders response) {
+        return targeted(response).orElseGet(() -> CacheControl.of(response.getOrEmpty(HttpHeaders.CACHE_CONTROL)));
+    }
+
+    private static Optional<CacheControl> targeted(HttpHeaders response) {
+        return CacheControl.targeted(response.getOrEmpty("CDN-Cache-Control"));
+    }
+
     /** How old an answer was already when it came, by what caches on its way say. */
     static Duration age(HttpHeaders answer) {
         return Optional.ofNullable(answer.getFirst(HttpHeaders.AGE))
@@ -95,8 +113,10 @@ final class CachePolicy {
     private static Optional<Duration> lifetime(CacheControl control, HttpHeaders answer, Instant received) {
         return control.seconds("s-maxage")
                 .or(() -> control.seconds("max-age"))
-                .or(() -> Optional.ofNullable(answer.getFirst(HttpHeaders.EXPIRES))
-                        .map(expires -> between(date(answer).orElse(received), expires)));
+                .or(() -> Optional.ofNullable(answer.get(HttpHeaders.EXPIRES))
+                        .filter(expires -> targeted(answer).isEmpty())
+                        // Repeated headers join to an invalid date, which means stale (RFC 9111, section 4.2.1).
+                        .map(expires -> between(date(answer).orElse(received), String.join(", ", expires))));
     }
 
     private static Optional<Instant> date(HttpHeaders answer) {
@@ -113,7 +133,7 @@ final class CachePolicy {
 
     private static Optional<Instant> instant(String date) {
         try {
-            return Optional.of(Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date)));
+            return Optional.of(Instant.from(HTTP_DATE.parse(date)));
         } catch (DateTimeParseException notADate) {
             return Optional.empty();
         }

@@ -118,7 +118,7 @@ final class CachedRequest {
 
     /** How long an answer may let others, or a user who could have an older one, wait. */
     private Duration patience() {
-        return asked.match().cluster().settings().retries().perTryTimeout();
+        return asked.match().cluster().settings().retries().slowResponseTime();
     }
 
     private Mono<Void> waitFor(Fill other, @Nullable StoredAnswer kept, Use use) {

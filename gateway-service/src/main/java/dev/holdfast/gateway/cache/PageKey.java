@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.cache;
 
+import dev.holdfast.gateway.forwarding.RequestTarget;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
-import java.net.URI;
 import java.util.List;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -25,14 +25,11 @@ record PageKey(ClusterId cluster, Revision purged, String origin, String target)
     /** @param trusted whether the request comes from a proxy whose word on the user's own request nodes get to hear */
     static PageKey of(ClusterId cluster, Revision purged, ServerHttpRequest request, boolean trusted) {
         HttpHeaders headers = request.getHeaders();
-        URI uri = request.getURI();
         StringBuilder origin = new StringBuilder().append(headers.getFirst(HttpHeaders.HOST));
         if (trusted) {
             SAID_BY_PROXIES.forEach(name -> origin.append(' ').append(headers.getFirst(name)));
         }
-        String query = uri.getRawQuery();
-        return new PageKey(
-                cluster, purged, origin.toString(), query == null ? uri.getRawPath() : uri.getRawPath() + '?' + query);
+        return new PageKey(cluster, purged, origin.toString(), RequestTarget.forwarded(request));
     }
 
     /** The memory it takes, about. */

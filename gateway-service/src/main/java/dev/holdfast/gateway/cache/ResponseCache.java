@@ -3,6 +3,7 @@ package dev.holdfast.gateway.cache;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.client.ClientAddress;
 import dev.holdfast.gateway.client.TrustedAddresses;
+import dev.holdfast.gateway.forwarding.PrivateConnections;
 import dev.holdfast.gateway.retry.RetryRules;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.Forwarding;
@@ -126,7 +127,8 @@ public final class ResponseCache implements Stage, Consumer<ClusterState> {
         return (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD))
                 && headers.getContentLength() <= 0
                 && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING)
-                && !headers.containsHeader(HttpHeaders.UPGRADE);
+                && !headers.containsHeader(HttpHeaders.UPGRADE)
+                && !PrivateConnections.areNeededBy(request);
     }
 
     /** Before the user hears that it is done: what is asked for then has to be new (RFC 9111, 4.4). */

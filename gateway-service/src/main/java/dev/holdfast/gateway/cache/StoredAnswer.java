@@ -66,7 +66,7 @@ final class StoredAnswer {
                         .allMatch(selected ->
                                 request.getOrEmpty(selected.getKey()).equals(selected.getValue()))
                 && (!request.containsHeader(HttpHeaders.AUTHORIZATION)
-                        || CachePolicy.isForAuthorized(CacheControl.of(headers.getOrEmpty(HttpHeaders.CACHE_CONTROL))));
+                        || CachePolicy.isForAuthorized(CachePolicy.control(headers)));
     }
 
     /** The names of the request's headers that it depends on. */

@@ -4,11 +4,11 @@ package dev.holdfast.gateway.ejection;
 public enum Blame {
     /** Nothing listens at its address. */
     REFUSED,
-    /** No answer came, or one that tells of a gateway's failure: 502, 503 or 504. */
+    /** It did not respond, or responded with 502, 503 or 504 to a request that another node then served. */
     FAILED,
-    /** It has answered with another error of its own: 500, 501 or any other 5xx. */
+    /** It responded with any other 5xx, or with one that no other node improved on. */
     ERROR,
-    /** It has answered well, but later than its cluster takes for good. */
+    /** It is responsive, but this request exceeded {@code slowAfter} or timed out. */
     LATE;
 
     /** Whether it counts among failures in a row. A node that answers at all is there, so anything else makes no row, and breaks none. */

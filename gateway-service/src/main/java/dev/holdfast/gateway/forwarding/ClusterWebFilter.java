@@ -2,13 +2,17 @@ package dev.holdfast.gateway.forwarding;
 
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR;
 
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.routing.CurrentTable;
 import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.stage.Forwarding;
 import dev.holdfast.gateway.stage.OwnExchange;
 import dev.holdfast.gateway.stage.Stage;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.springframework.cloud.gateway.handler.FilteringWebHandler;
 import org.springframework.cloud.gateway.route.Route;
 import org.springframework.core.Ordered;
@@ -29,6 +33,9 @@ final class ClusterWebFilter implements WebFilter, Ordered {
 
     /** The attribute that holds the {@link ForwardedRequest}. */
     static final String REQUEST = ForwardedRequest.class.getName();
+
+    private static final Pattern DOT_SEGMENT =
+            Pattern.compile("(/|%2f|%5c)(\\.|%2e){1,2}(/|%2f|%5c|$)", Pattern.CASE_INSENSITIVE);
 
     private final Route route = Route.async()
             .id("clusters")
@@ -67,12 +74,33 @@ final class ClusterWebFilter implements WebFilter, Ordered {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         ServerHttpRequest request = exchange.getRequest();
         String host = request.getHeaders().getFirst(HttpHeaders.HOST);
+        RoutingTable routes = table.get();
         RouteMatch match =
-                table.get().match(host == null ? "" : host, request.getURI().getRawPath());
+                routes.match(host == null ? "" : host, request.getURI().getRawPath());
         if (match == null) {
             return chain.filter(exchange);
         }
+        if (leavesRoute(request, routes, host == null ? "" : host, match)) {
+            return Mono.error(
+                    new ProblemException(
+                            ProblemCode.MALFORMED_REQUEST,
+                            "The path matches different routes with and without its dot segments; resolve them in the client."));
+        }
         return entrance.forward(exchange, match);
+    }
+
+    /** With normalization off, a node may or may not resolve dot segments, so both readings must have the same route. */
+    private static boolean leavesRoute(ServerHttpRequest request, RoutingTable routes, String host, RouteMatch match) {
+        String forwarded = request.getHeaders().getFirst(RequestTarget.HEADER);
+        if (forwarded == null) {
+            return false;
+        }
+        String path = RequestTarget.encoded(forwarded.split("\\?", 2)[0]);
+        if (!DOT_SEGMENT.matcher(path).find()) {
+            return false;
+        }
+        RouteMatch unresolved = routes.match(host, RequestPath.withUnreservedDecoded(path));
+        return unresolved == null || !unresolved.route().equals(match.route());
     }
 
     private Mono<Void> toNodes(ServerWebExchange asked, RouteMatch match) {

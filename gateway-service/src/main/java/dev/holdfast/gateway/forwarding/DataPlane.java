@@ -40,7 +40,6 @@ import org.springframework.cloud.gateway.handler.FilteringWebHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
-import reactor.core.scheduler.Schedulers;
 import reactor.netty.http.HttpDecoderSpec;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.server.HttpServer;
@@ -105,11 +104,11 @@ public class DataPlane {
             TryOutcomes outcomes,
             ProtocolClients clients,
             RequestHeaders requestHeaders,
-            WebSocketForwarding webSockets,
             GatewayMeters meters,
             NanoClock nanoClock) {
         NodeClient client = new NodeClient(clients, requestHeaders);
-        return new ForwardingFilter(table, nodes, outcomes, client, webSockets, meters, nanoClock);
+        return new ForwardingFilter(
+                table, nodes, outcomes, client, new NodeProbes(clients, nanoClock), meters, nanoClock);
     }
 
     @Bean
@@ -202,12 +201,6 @@ public class DataPlane {
     static <T extends HttpDecoderSpec<T>> T sized(T decoder, DataPlaneLimits limits) {
         return decoder.maxInitialLineLength((int) limits.requestLine().toBytes())
                 .maxHeaderSize((int) limits.headers().toBytes());
-    }
-
-    @Bean
-    WebSocketForwarding webSocketForwarding(
-            ProtocolClients clients, RequestHeaders requestHeaders, GatewaySettings settings) {
-        return new WebSocketForwarding(clients, requestHeaders, settings.limits(), Schedulers.parallel());
     }
 
     @Bean

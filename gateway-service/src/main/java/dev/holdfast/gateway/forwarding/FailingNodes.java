@@ -43,14 +43,11 @@ final class FailingNodes implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    /** Each time it is silent somebody has to wait, so that is seldom. */
-    private static final int SILENT_EVERY = 32;
-
     /** No failure keeps a request from being tried again, and no node from failing the next one. */
     private static final ClusterSettings SETTINGS = ClusterSettings.DEFAULT
             .change()
             .routes(List.of(new Route(Route.ANY_HOST, "/")))
-            .retries(new Retries(3, PATIENCE, true, PATIENCE, 100, 10_000))
+            .retries(new Retries(3, Optional.empty(), true, PATIENCE, 100, 10_000))
             .ejection(new Ejection(0, PATIENCE, PATIENCE, 0))
             .build();
 
@@ -79,9 +76,6 @@ final class FailingNodes implements AutoCloseable {
 
     private Publisher<Void> fail(HttpServerRequest request, HttpServerResponse response) {
         int number = requests.getAndIncrement();
-        if (number % SILENT_EVERY == SILENT_EVERY - 1) {
-            return Mono.never();
-        }
         return switch (number % 3) {
             case 0 -> response.status(503).send();
             case 1 -> response.status(500).send();

@@ -12,13 +12,17 @@ import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.stage.OwnExchange;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.BalancingPolicy;
+import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodeProtocol;
 import dev.holdfast.model.topology.RegionPolicy;
 import dev.holdfast.model.topology.Retries;
 import dev.holdfast.model.topology.Route;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +32,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpHeaders;
@@ -38,14 +44,19 @@ import org.springframework.util.unit.DataSize;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerRequest;
 
-/** A user's request on its way, over all its tries. Its tries follow one another, so nothing here needs a lock. */
+/** A client's request across all its attempts. Thread-safe, because hedged attempts run concurrently. */
 final class ForwardedRequest {
 
     /** The HTTP client takes their bodies in whole before it sends them. */
     private static final Set<HttpMethod> COLLECTED = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.DELETE);
+
+    /** Protocols whose requests would bypass routing inside a tunnel. */
+    private static final Pattern HTTP_UPGRADES =
+            Pattern.compile("(^|[ \t,])(h2|h3|http/|tls/)", Pattern.CASE_INSENSITIVE);
 
     private final ServerWebExchange exchange;
     private final @Nullable OwnExchange own;
@@ -60,7 +71,18 @@ final class ForwardedRequest {
     private final boolean hasBody;
     private final long maxBody;
     private final boolean upgrade;
+    private final Channel channel;
+
     private final ScheduledExecutorService thread;
+
+    private final @Nullable PrivateConnections privateConnections;
+
+    /** The client's gRPC deadline, at most the stream idle timeout; zero if there is none. */
+    private final Duration grpcTimeout;
+
+    /** Attempts that received 502, 503 or 504, and have not been recorded for ejection yet. */
+    private List<Try> errorResponses = List.of();
+
     private volatile Tried tried = Tried.NONE;
     private volatile @Nullable Try current;
     private volatile boolean answered;
@@ -85,17 +107,72 @@ final class ForwardedRequest {
         this.hasBody = headers.containsHeader(HttpHeaders.TRANSFER_ENCODING) || headers.getContentLength() > 0;
         this.maxBody = maxBody(request.getMethod());
         this.body = new RequestBody(request, maxBody, nanoClock);
-        this.thread = thread(request);
-        this.upgrade = "websocket".equalsIgnoreCase(headers.getUpgrade());
+        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
+        this.channel = channel(received);
+        // A mirrored or revalidating request may outlive the client's connection.
+        this.thread = channel.isRegistered() ? channel.eventLoop() : GlobalEventExecutor.INSTANCE;
+        this.upgrade = own == null && !hasBody && isUpgrade(received.version(), headers);
+        this.privateConnections = PrivateConnections.of(channel, headers);
+        Duration deadline =
+                GrpcTimeout.parse(protocol() == NodeProtocol.H2C ? headers.getFirst(GrpcTimeout.HEADER) : null);
+        this.grpcTimeout = deadline.compareTo(limits.answerIdle()) < 0 ? deadline : limits.answerIdle();
     }
 
-    /** That of the user's connection; a request may outlive its user's, whose connection is one in name only then. */
-    private static ScheduledExecutorService thread(ServerHttpRequest request) {
-        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
-        AtomicReference<ScheduledExecutorService> found = new AtomicReference<>();
-        received.withConnection(client -> found.set(
-                client.channel().isRegistered() ? client.channel().eventLoop() : GlobalEventExecutor.INSTANCE));
-        return Objects.requireNonNull(found.get(), "every connection has a thread");
+    private static Channel channel(HttpServerRequest request) {
+        AtomicReference<Channel> found = new AtomicReference<>();
+        request.withConnection(client -> found.set(client.channel()));
+        return Objects.requireNonNull(found.get());
+    }
+
+    private static boolean isUpgrade(HttpVersion version, HttpHeaders headers) {
+        String protocols = headers.getUpgrade();
+        return protocols != null
+                && version.equals(HttpVersion.HTTP_1_1)
+                && headers.getConnection().stream().anyMatch(HttpHeaders.UPGRADE::equalsIgnoreCase)
+                && !HTTP_UPGRADES.matcher(protocols).find();
+    }
+
+    /** Returns the client's connection, or its HTTP/2 stream. */
+    Channel channel() {
+        return channel;
+    }
+
+    /** Returns null if the request may use shared connections. */
+    @Nullable
+    PrivateConnections privateConnections() {
+        return privateConnections;
+    }
+
+    /** Keeps the later requests of a connection-authenticated client on the node that served this one. */
+    void bindPrivateConnection(Try served) {
+        if (privateConnections != null) {
+            privateConnections.bind(cluster().id(), served.node().target().id());
+        }
+    }
+
+    /** Returns whether the client waits for 100 Continue, and the headers can be sent ahead of the body. */
+    boolean expectsContinue() {
+        ServerHttpRequest request = exchange.getRequest();
+        return own == null
+                && !COLLECTED.contains(request.getMethod())
+                && "100-continue".equalsIgnoreCase(request.getHeaders().getFirst(HttpHeaders.EXPECT));
+    }
+
+    /** Returns whether a client is waiting for the response. */
+    boolean isAwaited() {
+        return own == null || own.isAwaited();
+    }
+
+    synchronized void addErrorResponse(Try attempt) {
+        errorResponses =
+                Stream.concat(errorResponses.stream(), Stream.of(attempt)).toList();
+    }
+
+    /** Removes and returns the attempts given to {@link #addErrorResponse}. */
+    synchronized List<Try> takeErrorResponses() {
+        List<Try> taken = errorResponses;
+        errorResponses = List.of();
+        return taken;
     }
 
     /** In bytes. */
@@ -203,7 +280,10 @@ final class ForwardedRequest {
 
     /** What counts when its next node is chosen. */
     NodeRequest wanted() {
-        return new NodeRequest(key(), tried, route().nodes(), session(), isRepeatable(), client());
+        NodeId bound = privateConnections == null
+                ? null
+                : privateConnections.node(cluster().id());
+        return new NodeRequest(key(), tried, route().nodes(), session(), isRepeatable(), client(), bound);
     }
 
     /** Who asks; null where the choice of a region doesn't depend on it. */
@@ -257,7 +337,7 @@ final class ForwardedRequest {
     boolean mayRetry(TryFailure failure) {
         return tried.targets().size() < maxAttempts()
                 && RetryRules.mayRetry(failure, idempotent, body.isConsumed())
-                && !(failure.isSlowness() && isWithItsSession())
+                && !((failure.isSlowness() || failure == TryFailure.FAILURE_STATUS) && isWithItsSession())
                 && forwarding.balancer().hasUntried(wanted());
     }
 
@@ -285,7 +365,7 @@ final class ForwardedRequest {
 
     /** Whether another node may be asked beside a slow one: the request changes nothing, and its cluster allows it. */
     boolean mayBeHedged() {
-        return safe && !hasBody && retries().hedge() && maxAttempts() > 1 && (own == null || own.isAwaited());
+        return safe && !hasBody && retries().hedge() && maxAttempts() > 1 && isAwaited();
     }
 
     /** Another node is asked beside a slow one. */
@@ -297,9 +377,9 @@ final class ForwardedRequest {
         return hedged;
     }
 
-    /** How long to wait before that. */
+    /** Returns how long a node may be silent before it is probed. */
     Duration hedgeDelay() {
-        return forwarding.latency().farOver(retries().perTryTimeout());
+        return forwarding.latency().farOver(retries().slowResponseTime());
     }
 
     /** The connection that its answer comes by, within the limit that its cluster sets to the silence of nodes. */
@@ -316,6 +396,11 @@ final class ForwardedRequest {
         return () -> due.cancel(false);
     }
 
+    /** Completes after the delay, on the event loop of the client's connection. */
+    Mono<Void> delay(Duration delay) {
+        return Mono.create(sink -> sink.onCancel(schedule(sink::success, delay)));
+    }
+
     /** Whether nobody may be waited for any longer: the node, or the client, whose fault it then is. */
     boolean isOverdue(long now) {
         if (now - waitsSince() < limit().toNanos()) {
@@ -330,7 +415,7 @@ final class ForwardedRequest {
     /** How long to wait before looking at a try again. */
     Duration patience(long now) {
         Duration left = limit().minusNanos(now - waitsSince());
-        Duration step = hasBody ? limits.bodyIdle() : retries().perTryTimeout();
+        Duration step = hasBody ? limits.bodyIdle() : retries().perTryTimeout().orElse(left);
         return (hasBody || isRepeatable()) && step.compareTo(left) < 0 ? step : left;
     }
 
@@ -350,6 +435,8 @@ final class ForwardedRequest {
     }
 
     private Duration limit() {
-        return body.waitsForClient() ? limits.bodyIdle() : retries().requestTimeout();
+        Duration configured =
+                body.waitsForClient() ? limits.bodyIdle() : retries().requestTimeout();
+        return grpcTimeout.compareTo(configured) > 0 ? grpcTimeout : configured;
     }
 }

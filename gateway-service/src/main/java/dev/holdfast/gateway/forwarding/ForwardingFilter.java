@@ -6,7 +6,6 @@ import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeRecord;
 import dev.holdfast.gateway.activity.NodeRecords;
 import dev.holdfast.gateway.balancing.NodeInstance;
-import dev.holdfast.gateway.retry.RetryRules;
 import dev.holdfast.gateway.retry.TryFailure;
 import dev.holdfast.gateway.routing.CurrentTable;
 import dev.holdfast.gateway.routing.Target;
@@ -14,27 +13,18 @@ import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeProtocol;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.TooLongFrameException;
-import io.netty.handler.codec.http.websocketx.WebSocketClientHandshakeException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
-import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -46,7 +36,7 @@ import reactor.netty.channel.AbortedException;
  * Sends a request to a node, and to another one when that fails and the rules allow it. Ends when the headers of the
  * answer that the user gets are there, or with a problem.
  */
-final class ForwardingFilter implements GlobalFilter, Ordered {
+final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Attempts {
 
     private static final Logger log = LoggerFactory.getLogger(ForwardingFilter.class);
 
@@ -59,7 +49,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
     private final NodeRecords nodes;
     private final TryOutcomes outcomes;
     private final NodeClient client;
-    private final WebSocketForwarding webSockets;
+    private final NodeProbes probes;
     private final GatewayMeters meters;
     private final LongSupplier nanoClock;
 
@@ -68,14 +58,14 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
             NodeRecords nodes,
             TryOutcomes outcomes,
             NodeClient client,
-            WebSocketForwarding webSockets,
+            NodeProbes probes,
             GatewayMeters meters,
             LongSupplier nanoClock) {
         this.table = table;
         this.nodes = nodes;
         this.outcomes = outcomes;
         this.client = client;
-        this.webSockets = webSockets;
+        this.probes = probes;
         this.meters = meters;
         this.nanoClock = nanoClock;
     }
@@ -96,67 +86,19 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
         if (!request.isCopy()) {
             request.forwarding().budget().countRequest();
         }
-        return request.isUpgrade() ? upgrade(request) : tryNext(request);
+        return tryNext(request);
     }
-
-    /** Hands the connection over to a node once that has agreed. From then on nothing can be tried again. */
-    private Mono<Void> upgrade(ForwardedRequest request) {
-        return begin(request, MAX_PICKS)
-                .flatMap(attempt -> webSockets
-                        .forward(request, attempt.url(), () -> opened(request, attempt))
-                        .onErrorResume(
-                                WebSocketForwarding.NotOpenedException.class,
-                                e -> notOpened(request, attempt, e.reason())));
-    }
-
-    private void opened(ForwardedRequest request, Try attempt) {
-        attempt.isAnswered(HttpStatus.SWITCHING_PROTOCOLS);
-        outcomes.succeeded(request, attempt);
-        request.isAnsweredBy(attempt);
-    }
-
-    private Mono<Void> notOpened(ForwardedRequest request, Try attempt, Throwable reason) {
-        log.debug("{} opened no WebSocket", attempt.node().target(), reason);
-        if (reason instanceof WebSocketClientHandshakeException refusal && refusal.response() != null) {
-            attempt.isAnswered(
-                    HttpStatusCode.valueOf(refusal.response().status().code()));
-            outcomes.succeeded(request, attempt);
-            request.isAnsweredBy(attempt);
-            ServerHttpResponse response = request.exchange().getResponse();
-            response.setRawStatusCode(refusal.response().status().code());
-            return response.setComplete();
-        }
-        TryFailure failure = handshakeFailure(reason);
-        outcomes.failed(request, attempt, failure);
-        if (takesRetry(request, failure)) {
-            attempt.abandon();
-            return upgrade(request);
-        }
-        return Mono.error(problem(request.cluster().id(), failure));
-    }
-
-    private static TryFailure handshakeFailure(Throwable reason) {
-        return switch (reason) {
-            case TimeoutException late -> TryFailure.TIMED_OUT;
-            case ConnectException refused -> connectFailure(refused);
-            case UnknownHostException unknown -> TryFailure.NOT_CONNECTED;
-            case IOException broken -> TryFailure.RESET;
-            default -> TryFailure.NOT_SENT;
-        };
-    }
-
-    /** How a try has ended; without a failure when its answer is good for the user. */
-    private record Ended(Try attempt, Optional<TryFailure> failure) {}
 
     private Mono<Void> tryNext(ForwardedRequest request) {
         return begin(request, MAX_PICKS)
-                .flatMap(attempt -> request.mayBeHedged() ? hedged(request, attempt) : end(request, attempt))
+                .flatMap(attempt -> request.mayBeHedged() ? hedged(request, attempt) : send(request, attempt))
                 .flatMap(ended -> ended.failure().isEmpty()
                         ? succeed(request, ended.attempt())
                         : fail(request, ended.attempt(), ended.failure().get()));
     }
 
-    private Mono<Ended> end(ForwardedRequest request, Try attempt) {
+    @Override
+    public Mono<AttemptResult> send(ForwardedRequest request, Try attempt) {
         return client.send(request, attempt)
                 .onErrorResume(
                         e -> takesNewConnection(request, attempt, e), e -> client.sendOnNewConnection(request, attempt))
@@ -164,132 +106,21 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
                 .doOnCancel(attempt::abandon)
                 .then(Mono.fromSupplier(() -> failureStatus(attempt)))
                 .onErrorResume(e -> failure(request, attempt, e))
-                .map(failure -> new Ended(attempt, failure));
+                .map(failure -> new AttemptResult(attempt, failure));
     }
 
-    /**
-     * When a node has answered nobody for far longer than its cluster usually takes, another one is asked as well, and the first
-     * good answer counts.
-     */
-    private Mono<Ended> hedged(ForwardedRequest request, Try first) {
-        return Mono.create(sink -> new Race(request, first, sink).start());
+    private Mono<AttemptResult> hedged(ForwardedRequest request, Try first) {
+        return Mono.create(sink -> new HedgedRequest(request, this, probes, outcomes, nanoClock, sink).start(first));
     }
 
-    /** A try, and one that joins it when its node falls silent. Until then it costs little more than the try itself. */
-    private final class Race {
-
-        private final ForwardedRequest request;
-        private final Try first;
-        private final MonoSink<Ended> end;
-        private final Disposable.Swap nextLook = Disposables.swap();
-        private final Disposable.Swap firstWork = Disposables.swap();
-        private final Disposable.Swap secondWork = Disposables.swap();
-        private boolean firstGoesOn = true;
-
-        /** Null until it joins, and when it has ended. */
-        private @Nullable Try second;
-
-        private boolean over;
-
-        Race(ForwardedRequest request, Try first, MonoSink<Ended> end) {
-            this.request = request;
-            this.first = first;
-            this.end = end;
+    @Override
+    public Mono<Try> beginHedge(ForwardedRequest request) {
+        if (!takesRetry(request, TryFailure.SLOW)) {
+            return Mono.empty();
         }
-
-        /**
-         * The time runs on the request's own thread: when that is behind with its work, answers that have come are seen before it
-         * is over, and a gateway that is overloaded doesn't make more of it.
-         */
-        void start() {
-            end.onDispose(this::stop);
-            lookAfter(request.hedgeDelay());
-            firstWork.update(end(request, first).subscribe(this::ended, end::error));
-        }
-
-        private void lookAfter(Duration delay) {
-            nextLook.update(request.schedule(this::look, delay));
-        }
-
-        private void look() {
-            long begunAt = first.begunAt();
-            long silentFrom = RetryRules.silentFrom(
-                    begunAt,
-                    first.nodeRecord().lastAnswerSince(begunAt),
-                    request.hedgeDelay().toNanos());
-            long left = silentFrom - nanoClock.getAsLong();
-            if (left > 0) {
-                lookAfter(Duration.ofNanos(left));
-            } else if (takesHedge(request)) {
-                var _ = begin(request, MAX_PICKS)
-                        .onErrorComplete(ProblemException.class) // No node is left: the first may still answer.
-                        .subscribe(this::join, end::error);
-            }
-        }
-
-        private void join(Try attempt) {
-            boolean late;
-            synchronized (this) {
-                late = over;
-                second = late ? null : attempt;
-            }
-            if (late) {
-                attempt.abandon();
-            } else {
-                secondWork.update(end(request, attempt).subscribe(this::ended, end::error));
-            }
-        }
-
-        private void ended(Ended ended) {
-            boolean good = ended.failure().isEmpty();
-            boolean isFirst = ended.attempt().equals(first);
-            boolean otherGoesOn;
-            boolean decided;
-            synchronized (this) {
-                if (isFirst) {
-                    firstGoesOn = false;
-                } else {
-                    second = null;
-                }
-                otherGoesOn = firstGoesOn || second != null;
-                decided = !over && (good || !otherGoesOn);
-                over |= decided;
-            }
-            if (otherGoesOn && good && !isFirst) {
-                outcomes.failed(request, first, TryFailure.SLOW);
-            } else if (otherGoesOn && !good) {
-                outcomes.failed(request, ended.attempt(), ended.failure().get());
-            }
-            if (decided) {
-                if (good) {
-                    // Before anybody is told: a user who leaves at this moment leaves this one to be given up.
-                    request.isAnsweredBy(ended.attempt());
-                }
-                end.success(ended);
-            } else {
-                ended.attempt().abandon();
-            }
-        }
-
-        /** It is decided, or nobody waits any longer. */
-        private void stop() {
-            boolean firstIsLeft;
-            Try secondLeft;
-            synchronized (this) {
-                over = true;
-                firstIsLeft = firstGoesOn;
-                secondLeft = second;
-            }
-            nextLook.dispose();
-            firstWork.dispose();
-            secondWork.dispose();
-            if (firstIsLeft) {
-                first.abandon();
-            }
-            if (secondLeft != null) {
-                secondLeft.abandon();
-            }
-        }
+        request.hedges();
+        // If no node is left, the earlier attempt may still succeed.
+        return begin(request, MAX_PICKS).onErrorComplete(ProblemException.class);
     }
 
     /** Picks a node and counts the request as outstanding there. */
@@ -304,7 +135,6 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
 
     private Mono<Try> begin(ForwardedRequest request, NodeInstance node, int picksLeft) {
         Target target = node.target();
-        URI url = url(request, target);
         NodeRecord nodeRecord = nodes.of(target.id(), node.cluster().id());
         if (!nodeRecord.requestBegins(node.maxRequests())) {
             return picksLeft > 1 ? begin(request, picksLeft - 1) : Mono.error(noNode(request));
@@ -318,17 +148,9 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
         if (node.panic()) {
             meters.pickedInPanic(node.cluster().id());
         }
-        Try attempt = new Try(request, node, nodeRecord, url, nanoClock.getAsLong());
+        Try attempt = new Try(request, node, nodeRecord, nanoClock.getAsLong());
         request.begins(attempt);
         return Mono.just(attempt);
-    }
-
-    /** The path and query go to the node as they came, encoded. */
-    private static URI url(ForwardedRequest request, Target target) {
-        URI received = request.exchange().getRequest().getURI();
-        String scheme = request.protocol() == NodeProtocol.HTTPS ? "https://" : "http://";
-        String query = received.getRawQuery();
-        return URI.create(scheme + target.address() + received.getRawPath() + (query == null ? "" : "?" + query));
     }
 
     /**
@@ -366,16 +188,6 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
         }
         meters.retried(cluster, failure.word());
         return true;
-    }
-
-    private boolean takesHedge(ForwardedRequest request) {
-        boolean taken = request.mayRetry(TryFailure.SLOW)
-                && request.forwarding().budget().tryTakeEarly(request.retries());
-        if (taken) {
-            request.hedges();
-            meters.retried(request.cluster().id(), TryFailure.SLOW.word());
-        }
-        return taken;
     }
 
     /**
@@ -456,11 +268,18 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
         request.isAnsweredBy(attempt);
         attempt.passOn();
         SessionCookie.keep(request, attempt);
-        return Mono.empty();
+        request.bindPrivateConnection(attempt);
+        return attempt.relayIfUpgraded();
     }
 
     private Mono<Void> fail(ForwardedRequest request, Try attempt, TryFailure failure) {
-        outcomes.failed(request, attempt, failure);
+        if (failure == TryFailure.TIMED_OUT) {
+            // A response to the probe clears the node: the request was slow, and the node is not down.
+            var _ = probes.isResponsive(request, attempt)
+                    .subscribe(responsive -> outcomes.timedOut(request, attempt, responsive));
+        } else {
+            outcomes.failed(request, attempt, failure);
+        }
         boolean retry = failure == TryFailure.TIMED_OUT
                 ? !request.isOverdue(nanoClock.getAsLong())
                 : takesRetry(request, failure);
@@ -468,6 +287,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered {
             attempt.abandon();
             return tryNext(request);
         }
+        outcomes.notRetried(request);
         if (failure == TryFailure.FAILURE_STATUS || failure == TryFailure.OVERLOADED) {
             request.isAnsweredBy(attempt);
             attempt.passOn();

@@ -23,6 +23,7 @@ final class HopByHop {
                             "te",
                             "transfer-encoding",
                             "upgrade",
+                            RequestTarget.HEADER,
                             RefusedException.HEADER),
                     Arrays.stream(ExtensionHeaderNames.values())
                             .map(name -> name.text().toString()))

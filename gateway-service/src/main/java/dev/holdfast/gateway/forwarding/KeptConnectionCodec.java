@@ -89,7 +89,7 @@ final class KeptConnectionCodec extends CombinedChannelDuplexHandler<HttpRespons
         private static boolean isEnd(List<Object> parts) {
             return !parts.isEmpty()
                     && parts.getLast() instanceof LastHttpContent
-                    && !(parts.getFirst() instanceof HttpResponse head && FinalAnswers.isInterim(head));
+                    && !(parts.getFirst() instanceof HttpResponse head && ResponseHandler.isInterim(head));
         }
     }
 }

@@ -4,11 +4,16 @@ import dev.holdfast.gateway.DataPlaneLimits;
 import dev.holdfast.gateway.GatewaySettings;
 import dev.holdfast.model.topology.Endpoint;
 import io.netty.channel.ChannelOption;
+import io.netty.resolver.AddressResolverGroup;
 import java.time.Duration;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
+import reactor.netty.ChannelPipelineConfigurer;
+import reactor.netty.http.HttpResources;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
+import reactor.netty.resources.LoopResources;
+import reactor.netty.transport.NameResolverProvider;
 
 /**
  * The connections to nodes, which are kept for later requests. A node may close one at any time that it isn't used, and when that is
@@ -32,9 +37,29 @@ final class KeptConnections implements SmartLifecycle {
     private final GatewaySettings settings;
     private final ConnectionProvider kept;
     private final ConnectionProvider young;
+    private final AddressResolverGroup<?> resolvers;
+
+    /** One instance, because its identity is part of the key by which a pool finds connections. */
+    private final ChannelPipelineConfigurer initializer;
+
     private volatile boolean running;
 
     KeptConnections(GatewaySettings settings) {
+        this(
+                settings,
+                NameResolverProvider.builder()
+                        .cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)
+                        .build()
+                        .newNameResolverGroup(HttpResources.get(), LoopResources.DEFAULT_NATIVE));
+    }
+
+    /** @param resolvers resolves the host names of nodes, and is closed by {@link #stop} */
+    KeptConnections(GatewaySettings settings, AddressResolverGroup<?> resolvers) {
+        this.resolvers = resolvers;
+        this.initializer = (observer, channel, node) -> {
+            KeptConnectionCodec.use(channel.pipeline(), settings.limits());
+            AddressWatcher.watch(channel, node, resolvers);
+        };
         Duration maxIdle = settings.upstream().maxIdle();
         this.settings = settings;
         this.kept = pool("nodes", maxIdle);
@@ -47,7 +72,10 @@ final class KeptConnections implements SmartLifecycle {
                 .maxConnections(upstream.maxConnections())
                 .pendingAcquireMaxCount(upstream.maxWaiting())
                 .pendingAcquireTimeout(upstream.maxWait())
-                .maxIdleTime(maxIdle)
+                // The default predicate of HTTP/2 pools ignores whether a connection is persistent.
+                .evictionPredicate((connection, usage) -> !connection.channel().isActive()
+                        || !connection.isPersistent()
+                        || usage.idleTime() >= maxIdle.toMillis())
                 .evictInBackground(maxIdle)
                 .disposeInactivePoolsInBackground(POOL_LOOK, POOL_INACTIVITY)
                 .lifo()
@@ -69,10 +97,9 @@ final class KeptConnections implements SmartLifecycle {
         return client(ConnectionProvider.newConnection());
     }
 
-    private HttpClient keeping(ConnectionProvider connections) {
-        return client(connections)
-                .doOnChannelInit(
-                        (observer, channel, node) -> KeptConnectionCodec.use(channel.pipeline(), settings.limits()));
+    /** Returns a client that keeps its connections in the given pool. */
+    HttpClient keeping(ConnectionProvider connections) {
+        return client(connections).doOnChannelInit(initializer);
     }
 
     /** The client's own retry would send a POST twice that a node has perhaps seen already. */
@@ -81,11 +108,13 @@ final class KeptConnections implements SmartLifecycle {
         int connectMillis = Math.toIntExact(settings.upstream().connectTimeout().toMillis());
         return HttpClient.create(connections)
                 .disableRetry(true)
-                .resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL))
+                .resolver(resolvers)
                 .doOnRequest(Try::sends)
                 .httpResponseDecoder(decoder -> DataPlane.sized(decoder, limits))
                 .http2Settings(http2 -> http2.maxHeaderListSize(limits.headers().toBytes()))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis)
+                // A failed write must not close the connection before an early response has been read.
+                .option(ChannelOption.AUTO_CLOSE, false)
                 .option(ChannelOption.TCP_NODELAY, true);
     }
 
@@ -104,6 +133,7 @@ final class KeptConnections implements SmartLifecycle {
     public void stop() {
         running = false;
         Mono.when(kept.disposeLater(), young.disposeLater()).block(PATIENCE);
+        resolvers.close();
     }
 
     @Override

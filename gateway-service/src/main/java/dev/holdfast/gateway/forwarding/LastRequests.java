@@ -96,7 +96,7 @@ final class LastRequests extends ChannelDuplexHandler {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         boolean last = closing && unanswered == 1;
-        if (last && message instanceof HttpResponse response) {
+        if (last && message instanceof HttpResponse response && !ResponseHandler.isInterim(response)) {
             HttpUtil.setKeepAlive(response, false);
             if (chunkless) {
                 HttpUtil.setTransferEncodingChunked(response, false);

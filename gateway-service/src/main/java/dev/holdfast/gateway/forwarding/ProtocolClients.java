@@ -11,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
@@ -24,6 +25,8 @@ final class ProtocolClients {
 
     /** Declarations of TLS that clients are kept for; for others they are made anew. */
     private static final int MOST_DECLARATIONS = 1000;
+
+    private final KeptConnections connections;
 
     private final Clients http1;
     private final Clients http2;
@@ -39,6 +42,7 @@ final class ProtocolClients {
 
     /** @param handshakeTimeout how long a node may take to agree on TLS */
     ProtocolClients(KeptConnections connections, Duration handshakeTimeout) {
+        this.connections = connections;
         this.http1 = new Clients(connections.forRepeatable(), connections.forUnrepeatable(), connections.onNewOnes());
         // No client can be had that opens a connection for each stream; one that was used a moment ago has to do.
         HttpClient onYoungOnes = connections.forUnrepeatable().protocol(HttpProtocol.H2C);
@@ -58,9 +62,21 @@ final class ProtocolClients {
         };
     }
 
-    /** WebSockets are opened over HTTP/1.1 only, whatever else the nodes speak, and never leave their connection to others. */
-    HttpClient forWebSockets(ClusterSettings settings) {
+    /** Returns the client for upgrade requests, which always use a new HTTP/1.1 connection. */
+    HttpClient forUpgrades(ClusterSettings settings) {
         return (settings.protocol() == NodeProtocol.H2C ? http1 : of(settings)).onNewOnes();
+    }
+
+    /** Returns a client that uses only the given private connections. */
+    HttpClient forPrivate(ClusterSettings settings, PrivateConnections own) {
+        HttpClient client = connections.keeping(own.pool());
+        return switch (settings.protocol()) {
+            case HTTP1 -> client;
+            case HTTPS ->
+                client.secure(Objects.requireNonNull(
+                        of(settings).onNewOnes().configuration().sslProvider()));
+            case H2C -> client.protocol(HttpProtocol.H2C);
+        };
     }
 
     private Clients secured(NodeTls tls, Duration handshakeTimeout) throws SSLException {

@@ -28,7 +28,6 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.server.HttpServer;
@@ -46,7 +45,6 @@ final class Rehearsal implements SmartLifecycle {
     /** The quick compiler, which notes for the thorough one what happens, takes a method after 200 calls. */
     private static final int REQUESTS = 1000;
 
-    /** Some nodes are silent, and while one user waits for another node the others go on. */
     private static final int USERS = 16;
 
     private static final String HERE = "127.0.0.1";
@@ -158,7 +156,7 @@ final class Rehearsal implements SmartLifecycle {
                                 nodes,
                                 outcomes,
                                 new NodeClient(clients, headers),
-                                new WebSocketForwarding(clients, headers, settings.limits(), Schedulers.parallel()),
+                                new NodeProbes(clients, nanoClock),
                                 meters,
                                 nanoClock)),
                 true);

@@ -59,7 +59,7 @@ final class RequestHeaders implements HttpHeadersFilter {
                 told.addAll(name, values);
             }
         });
-        // The gateway itself has told the client to go on with the body.
+        // NodeClient adds it again if it waits for the node.
         told.remove(HttpHeaders.EXPECT);
         told.remove(AnswerExplanation.REQUEST_HEADER);
         ForwardedRequest forwarded = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);

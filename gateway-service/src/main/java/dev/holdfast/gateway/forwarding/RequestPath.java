@@ -34,7 +34,8 @@ final class RequestPath {
             return target;
         }
         int query = target.indexOf('?');
-        String path = decoded(query < 0 ? target : target.substring(0, query));
+        String path = decoded(
+                query < 0 ? target : target.substring(0, query), settings.encodedSlashes() == EncodedSlashes.DECODE);
         if (settings.encodedSlashes() == EncodedSlashes.REFUSE && (path.contains(SLASH) || path.contains(BACKSLASH))) {
             return null;
         }
@@ -42,8 +43,34 @@ final class RequestPath {
         return resolved == null || query < 0 ? resolved : resolved + target.substring(query);
     }
 
+    /**
+     * Returns the target that nodes receive, or null if that is {@code normalized}.
+     *
+     * @param received path and query as the client sent them
+     * @param normalized the result of {@link #normalised}
+     */
+    @Nullable
+    String forwarded(String received, String normalized) {
+        if (received.equals(normalized)) {
+            return null;
+        }
+        String forwarded = RequestTarget.printable(received);
+        if (settings.normalize()) {
+            int query = forwarded.indexOf('?');
+            forwarded = query < 0
+                    ? normalized
+                    : normalized.substring(0, normalized.indexOf('?')) + forwarded.substring(query);
+        }
+        return forwarded.equals(normalized) ? null : forwarded;
+    }
+
+    /** Decodes what needs no percent-encoding in a valid URI path, and keeps dot segments. */
+    static String withUnreservedDecoded(String path) {
+        return decoded(path, false);
+    }
+
     /** Each {@code %} is followed by two digits. */
-    private String decoded(String path) {
+    private static String decoded(String path, boolean slashes) {
         int start = path.indexOf('%');
         if (start < 0) {
             return path;
@@ -58,7 +85,7 @@ final class RequestPath {
             i += 2;
             if (isUnreserved(encoded)) {
                 decoded.append((char) encoded);
-            } else if (settings.encodedSlashes() == EncodedSlashes.DECODE && (encoded == '/' || encoded == '\\')) {
+            } else if (slashes && (encoded == '/' || encoded == '\\')) {
                 decoded.append('/');
             } else {
                 decoded.append('%').append(HEX.toHexDigits((byte) encoded));

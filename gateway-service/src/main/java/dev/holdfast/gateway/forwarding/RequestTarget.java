@@ -1,10 +1,19 @@
 package dev.holdfast.gateway.forwarding;
 
+import java.net.URI;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+
 /**
- * Percent-encodes what browsers send as it is though no URI may hold it ({@code |}, <code>{</code>, {@code ^}, a stray
- * {@code %}, bytes above 127): nodes understand the same by it.
+ * Keeps two forms of a request target: a valid, normalized URI for Spring and for routing, and the form that nodes receive.
+ *
+ * <p>Browsers send characters that a URI may not contain, such as {@code |} or a stray {@code %}. The query is forwarded as
+ * received, and so is the path if normalization is off. Control characters, {@code #} and non-ASCII bytes are always
+ * percent-encoded.
  */
-final class RequestTarget {
+public final class RequestTarget {
+
+    /** Internal header that holds the forwarded form if it differs. It is never accepted from a client or sent to a node. */
+    static final String HEADER = "x-holdfast-target";
 
     private static final String NOT_IN_URIS = "\"<>\\^`{|}#";
 
@@ -12,14 +21,33 @@ final class RequestTarget {
 
     private RequestTarget() {}
 
+    /** Returns the path and query that nodes receive. */
+    public static String forwarded(ServerHttpRequest request) {
+        String received = request.getHeaders().getFirst(HEADER);
+        if (received != null) {
+            return received;
+        }
+        URI uri = request.getURI();
+        return uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + '?' + uri.getRawQuery();
+    }
+
+    /** Percent-encodes only what cannot be written in a request line. */
+    static String printable(String target) {
+        return encoded(target, false);
+    }
+
     /** @param target of a request line, one character for each byte; returned as it is when it is a URI already */
     static String encoded(String target) {
+        return encoded(target, true);
+    }
+
+    private static String encoded(String target, boolean strict) {
         StringBuilder encoded = null;
         boolean query = false;
         for (int i = 0; i < target.length(); i++) {
             char c = target.charAt(i);
             query |= c == '?';
-            if (isFine(target, i, query)) {
+            if (strict ? isFine(target, i, query) : (c > ' ' && c < 0x7F && c != '#')) {
                 if (encoded != null) {
                     encoded.append(c);
                 }

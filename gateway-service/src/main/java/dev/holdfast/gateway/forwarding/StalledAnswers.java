@@ -43,6 +43,11 @@ final class StalledAnswers extends IdleStateHandler {
         super.write(context, message, sent);
     }
 
+    /** Returns whether a final response has begun and not ended. */
+    boolean isResponding() {
+        return underWay > 0;
+    }
+
     static boolean isInformational(LastHttpContent last) {
         return last instanceof HttpResponse response && response.status().codeClass() == HttpStatusClass.INFORMATIONAL;
     }

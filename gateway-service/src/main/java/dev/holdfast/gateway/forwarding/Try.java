@@ -7,30 +7,37 @@ import dev.holdfast.gateway.activity.NodeRecord;
 import dev.holdfast.gateway.balancing.NodeInstance;
 import dev.holdfast.model.topology.NodeProtocol;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.AttributeKey;
-import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.netty.Connection;
 import reactor.netty.NettyPipeline;
 import reactor.netty.channel.ChannelOperations;
 import reactor.netty.http.client.HttpClientRequest;
 import reactor.netty.http.client.HttpClientResponse;
+import reactor.netty.http.server.HttpServerResponse;
 
 /**
  * One try of a request on one node. Its answer stays here until {@link #passOn}. So an abandoned try, whose answer may arrive at any
  * moment on another thread, never touches the user's exchange, and its connection is closed however the two race.
  */
-final class Try {
+final class Try implements ResponseHandler.Listener {
 
     private static final HttpStatusCode NONE = HttpStatusCode.valueOf(200);
 
@@ -40,11 +47,13 @@ final class Try {
     private final ForwardedRequest request;
     private final NodeInstance node;
     private final NodeRecord nodeRecord;
-    private final URI url;
+    private final Sinks.Empty<Void> continued = Sinks.empty();
     private final long begunAt;
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile HttpStatusCode status = NONE;
     private volatile @Nullable Answer answer;
+    private volatile @Nullable Tunnel tunnel;
+
     private volatile boolean abandoned;
     private volatile @Nullable NodeConnection connection;
     private volatile boolean connected;
@@ -55,17 +64,17 @@ final class Try {
     private record Answer(HttpClientResponse head, Connection connection) {}
 
     /** The try counts as outstanding from here until {@link #end}. */
-    Try(ForwardedRequest request, NodeInstance node, NodeRecord nodeRecord, URI url, long begunAt) {
+    Try(ForwardedRequest request, NodeInstance node, NodeRecord nodeRecord, long begunAt) {
         this.request = request;
         this.node = node;
         this.nodeRecord = nodeRecord;
-        this.url = url;
         this.begunAt = begunAt;
     }
 
-    /** Where the node is asked. */
-    URI url() {
-        return url;
+    /** Returns the node's scheme, host and port. */
+    String origin() {
+        return (request.protocol() == NodeProtocol.HTTPS ? "https://" : "http://")
+                + node.target().address();
     }
 
     NodeInstance node() {
@@ -122,9 +131,46 @@ final class Try {
         answer = new Answer(head, by);
     }
 
-    /** The node has answered in another way than with an answer to pass on. */
-    void isAnswered(HttpStatusCode with) {
-        status = with;
+    /** Completes when the node has sent 100 Continue. */
+    Mono<Void> continued() {
+        return continued.asMono();
+    }
+
+    @Override
+    public void onInterimResponse(HttpResponse response) {
+        if (response.status().equals(HttpResponseStatus.CONTINUE)) {
+            var _ = continued.tryEmitEmpty();
+        } else if (!abandoned && request.isAwaited()) {
+            InterimResponses.forward(
+                    response,
+                    ServerHttpRequestDecorator.getNativeRequest(
+                            request.exchange().getRequest()));
+        }
+    }
+
+    @Override
+    public boolean onUpgrade(ChannelHandlerContext context) {
+        if (request.isUpgrade()) {
+            tunnel = new Tunnel(context);
+            if (abandoned) {
+                closeConnection();
+            }
+        }
+        return request.isUpgrade();
+    }
+
+    /** After {@link #passOn}, relays an upgraded connection until it closes. Completes immediately for other responses. */
+    Mono<Void> relayIfUpgraded() {
+        Tunnel upgraded = tunnel;
+        Answer passed = answer;
+        if (upgraded == null || passed == null) {
+            return Mono.empty();
+        }
+        ServerHttpResponse response = request.exchange().getResponse();
+        response.getHeaders()
+                .addAll(HttpHeaders.UPGRADE, passed.head().responseHeaders().getAll(HttpHeaderNames.UPGRADE));
+        HttpServerResponse sent = ServerHttpResponseDecorator.getNativeResponse(response);
+        return response.setComplete().then(Mono.defer(() -> upgraded.open(request.channel(), sent.responseHeaders())));
     }
 
     HttpStatusCode status() {
@@ -149,7 +195,7 @@ final class Try {
         boolean rpc = request.protocol() == NodeProtocol.H2C && request.isAnsweredDirectly();
         exchange.getAttributes().put(CLIENT_RESPONSE_ATTR, passed.head());
         // Without a body to write, the head is the end of the user's answer as well.
-        if (!rpc || !isOnlyTrailers(passed.head())) {
+        if (tunnel == null && !(rpc && isOnlyTrailers(passed.head()))) {
             exchange.getAttributes()
                     .put(CLIENT_RESPONSE_CONN_ATTR, request.timed(new NodeConnection(passed.connection())));
         }
@@ -161,7 +207,8 @@ final class Try {
                 response.getHeaders().add(header.getKey(), header.getValue());
             }
         }
-        if (rpc) {
+        boolean chunked = passed.head().responseHeaders().contains(HttpHeaderNames.TRANSFER_ENCODING);
+        if (rpc || (chunked && request.isAnsweredDirectly())) {
             AnswerTrailers.passOn(passed.head(), ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest()));
         }
     }
@@ -191,9 +238,10 @@ final class Try {
      */
     static void sends(HttpClientRequest request, Connection over) {
         Channel channel = over.channel();
-        FinalAnswers.watch(channel.pipeline());
+        Try attempt = request.currentContextView().getOrDefault(Try.class, null);
+        ResponseHandler.watch(channel.pipeline(), attempt);
         ChannelOperations<?, ?> exchange = ChannelOperations.get(channel);
-        if (exchange != null && request.currentContextView().getOrDefault(Try.class, null) instanceof Try attempt) {
+        if (exchange != null && attempt != null) {
             Channel connection = channel;
             if (channel instanceof Http2StreamChannel) {
                 connection = channel.parent();
@@ -210,8 +258,11 @@ final class Try {
     }
 
     private void closeConnection() {
+        Tunnel upgraded = tunnel;
         NodeConnection known = connection;
-        if (known != null) {
+        if (upgraded != null) {
+            upgraded.close();
+        } else if (known != null) {
             known.dispose();
         }
     }

@@ -53,9 +53,12 @@ public final class TryOutcomes {
         attempt.nodeRecord().answered(now);
         attempt.nodeRecord().counts(waited, attempt.status().is5xxServerError());
         if (attempt.status().is5xxServerError()) {
+            notRetried(request);
             erred(request, attempt, waited, now);
             return;
         }
+        // This node served the request, so the error statuses of earlier attempts were specific to their nodes.
+        request.takeErrorResponses().forEach(earlier -> blame(request, earlier, Blame.FAILED, statusKind(earlier)));
         attempt.nodeRecord().took(waited, now);
         request.forwarding().latency().answered(waited);
         if (isLate(request, waited)) {
@@ -93,11 +96,25 @@ public final class TryOutcomes {
         }
     }
 
-    /** The try has failed. A try that was only slow is no failure of a node that meanwhile answered others. */
+    /** Records a failed attempt. A slow attempt is not a failure of a node that responded to other requests meanwhile. */
     void failed(ForwardedRequest request, Try attempt, TryFailure failure) {
-        NodeId node = attempt.node().target().id();
+        boolean responsive =
+                failure.isSlowness() && attempt.nodeRecord().hasAnsweredSince(request.nodeAwaitedSince(attempt));
+        failed(request, attempt, failure, responsive);
+    }
+
+    /**
+     * Records an attempt that received no response headers in time.
+     *
+     * @param responsive whether the node responded to a probe afterward
+     */
+    void timedOut(ForwardedRequest request, Try attempt, boolean responsive) {
+        failed(request, attempt, TryFailure.TIMED_OUT, responsive);
+    }
+
+    private void failed(ForwardedRequest request, Try attempt, TryFailure failure, boolean responsive) {
         NodeRecord seen = attempt.nodeRecord();
-        meters.tryFailed(request.cluster().id(), node, failure.word());
+        meters.tryFailed(request.cluster().id(), attempt.node().target().id(), failure.word());
         long now = nanoClock.getAsLong();
         if (failure == TryFailure.FAILURE_STATUS || failure == TryFailure.OVERSIZED_HEAD) {
             seen.answered(now);
@@ -105,27 +122,33 @@ public final class TryOutcomes {
         if (!failure.blamesNode()) {
             return;
         }
-        long awaitedSince = request.nodeAwaitedSince(attempt);
-        long waited = now - awaitedSince;
+        long waited = now - request.nodeAwaitedSince(attempt);
         seen.counts(waited, true);
-        if (failure.isSlowness() && seen.hasAnsweredSince(awaitedSince)) {
+        if (responsive) {
             seen.took(waited, now);
-            if (isLateForAllWeKnow(request, failure, waited)) {
+            if (failure == TryFailure.TIMED_OUT || isLate(request, waited)) {
                 blame(request, attempt, Blame.LATE, LATE);
             }
             return;
         }
-        // Or a node that refuses everything at once would be the quickest of all.
-        seen.took(Math.max(waited, request.retries().perTryTimeout().toNanos()), now);
-        String kind = failure == TryFailure.FAILURE_STATUS ? statusKind(attempt) : failure.word();
-        blame(request, attempt, failure == TryFailure.REFUSED ? Blame.REFUSED : Blame.FAILED, kind);
-        hints.failed(node, kind);
+        // Otherwise a node that fails immediately would appear to be the fastest.
+        seen.took(Math.max(waited, request.retries().slowResponseTime().toNanos()), now);
+        if (failure == TryFailure.FAILURE_STATUS) {
+            request.addErrorResponse(attempt);
+        } else {
+            blame(request, attempt, failure == TryFailure.REFUSED ? Blame.REFUSED : Blame.FAILED, failure.word());
+        }
+        hints.failed(
+                attempt.node().target().id(),
+                failure == TryFailure.FAILURE_STATUS ? statusKind(attempt) : failure.word());
     }
 
-    /** When tries are given up before {@code slowAfter}, no answer could ever be seen to be later than that. */
-    private static boolean isLateForAllWeKnow(ForwardedRequest request, TryFailure failure, long waited) {
-        boolean matters = request.cluster().settings().ejection().slowAfter().isPresent();
-        return isLate(request, waited) || (matters && failure == TryFailure.TIMED_OUT);
+    /**
+     * Records the 502, 503 and 504 responses of a request that no node served. The request may fail on every node, so they
+     * count only toward the failure rate, which is compared between nodes.
+     */
+    void notRetried(ForwardedRequest request) {
+        request.takeErrorResponses().forEach(attempt -> blame(request, attempt, Blame.ERROR, statusKind(attempt)));
     }
 
     /** The user has left before the node answered. That says nothing of the node, unless it has taken longer than it usually does. */

@@ -65,10 +65,15 @@ final class WellFormedRequests extends ChannelInboundHandlerAdapter {
         String host = request.headers().get(HttpHeaderNames.HOST);
         String path = RequestRules.path(request.uri(), host);
         String target = path == null ? null : paths.normalised(RequestTarget.encoded(path));
-        if (fault != null || target == null) {
+        if (fault != null || path == null || target == null) {
             refuse(request, fault);
         } else {
             request.setUri(target);
+            request.headers().remove(RequestTarget.HEADER);
+            String forwarded = paths.forwarded(path, target);
+            if (forwarded != null) {
+                request.headers().set(RequestTarget.HEADER, forwarded);
+            }
             nameHost(request, host, context);
         }
     }

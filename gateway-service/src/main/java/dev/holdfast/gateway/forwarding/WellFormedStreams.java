@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameStreamException;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import java.util.List;
@@ -51,7 +52,12 @@ final class WellFormedStreams extends ChannelInboundHandlerAdapter {
     /** What a client does wrong to the whole connection is its own fault, and Netty has told it so. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof Http2Exception) {
+        if (cause instanceof Http2FrameStreamException stream) {
+            // If it were passed on, the request would fail as a server error, and the stream would be reset with CANCEL
+            // or not at all.
+            log.debug("Protocol error on stream {} of {}", stream.stream(), context.channel(), cause);
+            var _ = context.writeAndFlush(new DefaultHttp2ResetFrame(stream.error()).stream(stream.stream()));
+        } else if (cause instanceof Http2Exception) {
             log.debug("{} is no HTTP/2 any more", context.channel(), cause);
         } else {
             context.fireExceptionCaught(cause);
@@ -62,7 +68,11 @@ final class WellFormedStreams extends ChannelInboundHandlerAdapter {
     private boolean correct(Http2Headers head) {
         String authority = authority(head);
         String path = head.path() == null ? "" : head.path().toString();
-        if (!isMethod(head.method()) || authority == null || !RequestRules.isHost(authority) || !path.startsWith("/")) {
+        if (head.scheme() == null
+                || !isMethod(head.method())
+                || authority == null
+                || !RequestRules.isHost(authority)
+                || !path.startsWith("/")) {
             return false;
         }
         String normalised = paths.normalised(RequestTarget.encoded(path));
@@ -70,6 +80,11 @@ final class WellFormedStreams extends ChannelInboundHandlerAdapter {
             return false;
         }
         head.path(normalised);
+        head.remove(RequestTarget.HEADER);
+        String forwarded = paths.forwarded(path, normalised);
+        if (forwarded != null) {
+            head.set(RequestTarget.HEADER, forwarded);
+        }
         head.authority(authority);
         head.remove(HttpHeaderNames.HOST);
         return true;

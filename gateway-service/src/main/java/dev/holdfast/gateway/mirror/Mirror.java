@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.mirror;
 
+import dev.holdfast.gateway.forwarding.PrivateConnections;
 import dev.holdfast.gateway.routing.CurrentTable;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutedCluster;
@@ -84,6 +85,7 @@ public final class Mirror implements Stage {
         HttpHeaders headers = exchange.getRequest().getHeaders();
         if (headers.containsHeader(HEADER)
                 || headers.containsHeader(HttpHeaders.UPGRADE)
+                || PrivateConnections.areNeededBy(exchange.getRequest())
                 || percentile.getAsInt() >= declared.get().percent()) {
             return next.forward(exchange, match);
         }

@@ -38,12 +38,6 @@ public final class RetryBudget {
         return takeWithin(allowed(settings));
     }
 
-    /** The same for a request that hasn't failed yet: half of the budget is kept for those that have. */
-    public synchronized boolean tryTakeEarly(Retries settings) {
-        moveOn();
-        return takeWithin(allowed(settings) / 2);
-    }
-
     private long allowed(Retries settings) {
         return (long) requestsInWindow * settings.budgetPercent() / 100
                 + (long) settings.budgetMinimumPerSecond() * SLOTS;

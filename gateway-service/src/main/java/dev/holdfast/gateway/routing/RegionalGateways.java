@@ -14,6 +14,7 @@ import dev.holdfast.model.topology.Retries;
 import dev.holdfast.model.topology.Route;
 import dev.holdfast.model.topology.StickyCookie;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -138,10 +139,12 @@ public final class RegionalGateways {
 
     /** Another region is asked when the regional gateway has had the time for all its tries. */
     private static Retries outer(Retries regional) {
-        Duration tries = regional.perTryTimeout().multipliedBy(regional.maxAttempts());
+        Optional<Duration> allAttempts = regional.perTryTimeout()
+                .map(timeout -> Collections.min(
+                        List.of(timeout.multipliedBy(regional.maxAttempts()), regional.requestTimeout())));
         return new Retries(
                 regional.maxAttempts(),
-                tries.compareTo(regional.requestTimeout()) < 0 ? tries : regional.requestTimeout(),
+                allAttempts,
                 regional.hedge(),
                 regional.requestTimeout(),
                 regional.budgetPercent(),

@@ -1,9 +1,12 @@
 package dev.holdfast.gateway.tcp;
 
+import dev.holdfast.gateway.tcp.route.ReadOnlyRoute;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.gateway.tcp.route.TcpTarget;
+import dev.holdfast.model.topology.Endpoint;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.haproxy.HAProxyMessageEncoder;
@@ -279,8 +282,25 @@ final class Session {
         clientSpokeAt = touchedAt;
         listener.joined(touchedAt - acceptedAt);
         tellOfClient(made.node().channel());
+        if (listener.route() instanceof ReadOnlyRoute route) {
+            made.node()
+                    .channel()
+                    .pipeline()
+                    .addLast(new CancelRequestFanOut(
+                            () -> route.addressesExcept(made.target()), this::connectForCancel));
+        }
         Leg.join(client, made.node());
         checkIdle();
+    }
+
+    private ChannelFuture connectForCancel(Endpoint standby) {
+        ChannelFuture connection = listener.connector()
+                .connect(loop(), standby, listener.limits().connectTimeout(), new ChannelInboundHandlerAdapter());
+        return connection.addListener(connected -> {
+            if (connected.isSuccess()) {
+                tellOfClient(connection.channel());
+            }
+        });
     }
 
     /** Before anything else, if the node is to be told. */

@@ -369,7 +369,7 @@ class ClusterLoadBalancerTest {
     }
 
     private static NodeRequest from(String client) {
-        return new NodeRequest(0, Tried.NONE, Map.of(), null, true, InetAddress.ofLiteral(client));
+        return new NodeRequest(0, Tried.NONE, Map.of(), null, true, InetAddress.ofLiteral(client), null);
     }
 
     @Test

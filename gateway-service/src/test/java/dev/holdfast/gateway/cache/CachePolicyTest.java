@@ -13,6 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -206,5 +207,55 @@ class CachePolicyTest {
         freshness(control)
                 .ifPresent(known -> assertThat(known.use(Duration.ofSeconds(age + 1), CacheControl.NONE, HOUR))
                         .isGreaterThanOrEqualTo(known.use(Duration.ofSeconds(age), CacheControl.NONE, HOUR)));
+    }
+
+    private static Optional<Long> lifetimeSeconds(String... response) {
+        return CachePolicy.freshness(headers(), 200, headers(response), NOW)
+                .map(freshness -> freshness.lifetime().toSeconds());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "max-age=600 | no-store | 600",
+                "max-age=1, max-age=600, other=\"a,b\";x | max-age=5 | 600",
+                "no-store=?0, max-age=600 | max-age=5 | 600",
+                "no-store | max-age=5 |",
+                "private | max-age=5 |",
+                "unknown | max-age=5 |",
+                "max-age=\"600\" | max-age=5 | 5",
+                "MAX-AGE=600 | max-age=5 | 5",
+                "max-age =600 | max-age=5 | 5",
+                "max-age=600, | max-age=5 | 5",
+                "max-age=600, && | max-age=5 | 5"
+            })
+    void validCdnCacheControlReplacesCacheControl(String targeted, String general, @Nullable Long seconds) {
+        assertThat(lifetimeSeconds("CDN-Cache-Control", targeted, "Cache-Control", general))
+                .isEqualTo(Optional.ofNullable(seconds));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Thu, 01 Jan 2026 01:00:00 +0000",
+                "Thu, 1 Jan 2026 01:00:00 GMT",
+                "Thu, 01 Jan 2026 01:00 GMT",
+                "01 Jan 2026 01:00:00 GMT",
+                "0"
+            })
+    void invalidExpiresIsStale(String expires) {
+        assertThat(lifetimeSeconds("Expires", expires).orElse(0L)).isZero();
+    }
+
+    @Test
+    void expiresCountsOnlyOnceAndWithoutCdnCacheControl() {
+        String later = "Thu, 01 Jan 2026 01:00:00 GMT";
+        assertThat(lifetimeSeconds("Expires", later)).contains(3600L);
+        assertThat(lifetimeSeconds("Expires", later, "Expires", later).orElse(0L))
+                .isZero();
+        assertThat(lifetimeSeconds("Expires", later, "CDN-Cache-Control", "public")
+                        .orElse(0L))
+                .isZero();
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestPathTest {
 
-    private static final RequestPath PATHS = new RequestPath(new PathSettings(false, EncodedSlashes.KEEP));
+    private static final RequestPath PATHS = new RequestPath(new PathSettings(true, false, EncodedSlashes.KEEP));
 
     @Test
     void leavesAnOrdinaryPathAsItIs() {
@@ -36,7 +36,7 @@ class RequestPathTest {
         "false, REFUSE, /a%5cb,"
     })
     void doesWithSlashesWhatIsSet(boolean merge, EncodedSlashes encoded, String asked, String normalised) {
-        assertThat(new RequestPath(new PathSettings(merge, encoded)).normalised(asked))
+        assertThat(new RequestPath(new PathSettings(true, merge, encoded)).normalised(asked))
                 .isEqualTo(normalised);
     }
 
@@ -65,5 +65,19 @@ class RequestPathTest {
     @Test
     void isNotFooledByWhatIsEncodedTwice() {
         assertThat(Objects.requireNonNull(PATHS.normalised("/a/%252e%252e/b"))).isEqualTo("/a/%252e%252e/b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, /a%7Eb?p=%u00e9&q=a|b, /a~b?p=%u00e9&q=a|b",
+        "true, /a|b?p=1, /a%7Cb?p=1",
+        "true, /a?p=#, /a?p=%23",
+        "false, /a%7eb/../c|d?p=%, /a%7eb/../c|d?p=%"
+    })
+    void forwardsQueryUnchangedAndPathAsConfigured(boolean normalize, String received, String expected) {
+        RequestPath paths = new RequestPath(new PathSettings(normalize, false, EncodedSlashes.KEEP));
+        String normalized = Objects.requireNonNull(paths.normalised(RequestTarget.encoded(received)));
+        assertThat(Objects.requireNonNullElse(paths.forwarded(received, normalized), normalized))
+                .isEqualTo(expected);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.model.topology.Retries;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RetryTest {
 
     private static Retries retries(int percent, int minimum) {
-        return new Retries(3, Duration.ofSeconds(1), true, Duration.ofSeconds(30), percent, minimum);
+        return new Retries(3, Optional.of(Duration.ofSeconds(1)), true, Duration.ofSeconds(30), percent, minimum);
     }
 
     private final AtomicLong nanos =
@@ -32,19 +33,6 @@ class RetryTest {
             assertThat(budget.tryTake(retries(20, 3))).isTrue();
         }
         assertThat(budget.tryTake(retries(20, 3))).isFalse();
-    }
-
-    @Test
-    void keepsHalfForRequestsThatHaveFailed() {
-        int early = 0;
-        while (budget.tryTakeEarly(retries(0, 2))) {
-            early++;
-        }
-        assertThat(early).isEqualTo(10);
-        for (int i = 0; i < 10; i++) {
-            assertThat(budget.tryTake(retries(0, 2))).isTrue();
-        }
-        assertThat(budget.tryTake(retries(0, 2))).isFalse();
     }
 
     @Test

@@ -87,7 +87,7 @@ class RegionalGatewaysTest {
                 .containsExactly(new Route("shop.example", "/", Map.of(), Priority.HIGH, Optional.empty()));
         assertThat(shop.retries())
                 .as("all three tries of a regional gateway")
-                .isEqualTo(new Retries(3, Duration.ofSeconds(6), true, Duration.ofSeconds(30), 20, 3));
+                .isEqualTo(new Retries(3, Optional.of(Duration.ofSeconds(6)), true, Duration.ofSeconds(30), 20, 3));
         assertThat(shop.ejection()).isEqualTo(gatewaySettings().ejection());
     }
 
@@ -193,7 +193,7 @@ class RegionalGatewaysTest {
                         Ejection.DEFAULT,
                         new Route("shop.example", "/", Map.of("version", "v2"), Priority.HIGH, Optional.of(limit)))
                 .change()
-                .retries(new Retries(3, Duration.ofSeconds(2), true, Duration.ofSeconds(30), 20, 3))
+                .retries(new Retries(3, Optional.of(Duration.ofSeconds(2)), true, Duration.ofSeconds(30), 20, 3))
                 .build();
     }
 }

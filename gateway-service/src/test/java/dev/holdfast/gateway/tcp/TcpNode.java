@@ -9,10 +9,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 
 /** A node on a real socket. It says its name to whoever connects, and then does as it is told. */
 public final class TcpNode implements AutoCloseable {
@@ -32,6 +34,7 @@ public final class TcpNode implements AutoCloseable {
     private final AtomicLong sent = new AtomicLong();
     private volatile Behaviour behaviour = this::echo;
     private volatile ServerSocket server;
+    private volatile Thread acceptor = Thread.currentThread();
 
     public TcpNode(String name) {
         this.name = name;
@@ -44,7 +47,7 @@ public final class TcpNode implements AutoCloseable {
             ServerSocket socket = new ServerSocket();
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), onPort), 1000);
-            Thread.ofVirtual().name(name).start(() -> accept(socket));
+            acceptor = Thread.ofVirtual().name(name).start(() -> accept(socket));
             return socket;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -142,6 +145,8 @@ public final class TcpNode implements AutoCloseable {
     public void kill() {
         try {
             server.close();
+            // The socket keeps accepting connections until the thread that waits on it has woken up.
+            Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> !acceptor.isAlive());
             for (Socket connection : connections) {
                 breakOff(connection);
             }

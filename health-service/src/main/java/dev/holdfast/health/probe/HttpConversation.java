@@ -83,6 +83,10 @@ final class HttpConversation extends SimpleChannelInboundHandler<HttpObject> {
         return line;
     }
 
+    Channel channel() {
+        return channel;
+    }
+
     boolean isWith(CheckTarget other) {
         return target.equals(other);
     }

@@ -41,8 +41,14 @@ final class HttpProtocol implements Protocol {
                 former.get().close();
                 return askAnew(target, line);
             }
-            line.continues(former.get().line());
-            return former.get().ask().onErrorResume(broken -> askAnew(target, line));
+            return sockets.isCurrent(target, former.get().channel()).flatMap(current -> {
+                if (!current) {
+                    former.get().close();
+                    return askAnew(target, line);
+                }
+                line.continues(former.get().line());
+                return former.get().ask().onErrorResume(broken -> askAnew(target, line));
+            });
         });
     }
 

@@ -7,8 +7,10 @@ import dev.holdfast.model.topology.HealthCheck;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.util.NetUtil;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import reactor.core.publisher.Mono;
@@ -72,6 +74,28 @@ final class Sockets {
         // Reactor Netty has channels read on demand, and takes no option that says otherwise.
         return TransportConnector.connect(client, node, requireNonNull(client.resolver()), beginning)
                 .doOnNext(channel -> channel.config().setAutoRead(true));
+    }
+
+    /**
+     * Emits whether the node's host name still resolves to the address of {@code connection}. Emits true if the lookup fails,
+     * because gateways then keep using that address too. Lookups are cached for the record's TTL.
+     */
+    Mono<Boolean> isCurrent(CheckTarget target, Channel connection) {
+        String host = target.where().host();
+        if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
+            return Mono.just(true);
+        }
+        InetSocketAddress name =
+                InetSocketAddress.createUnresolved(host, target.where().port());
+        return Mono.<Boolean>create(sink -> requireNonNull(plain.configuration().resolver())
+                        .getResolver(connection.eventLoop())
+                        .resolveAll(name)
+                        .addListener(lookup -> sink.success(!(lookup.getNow() instanceof List<?> addresses)
+                                || addresses.contains(connection.remoteAddress()))))
+                .timeout(target.check().timeout().dividedBy(4), Mono.just(true))
+                .doOnCancel(() -> {
+                    var _ = connection.close();
+                });
     }
 
     private TcpClient client(CheckTarget target) {

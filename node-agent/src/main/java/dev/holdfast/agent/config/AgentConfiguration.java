@@ -3,9 +3,11 @@ package dev.holdfast.agent.config;
 import dev.holdfast.agent.isolation.ControlContact;
 import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.lease.PrimaryLease;
+import dev.holdfast.agent.order.CommandFailures;
 import dev.holdfast.agent.order.OrderDesk;
 import dev.holdfast.agent.order.PostgresWork;
 import dev.holdfast.agent.order.RecordFile;
+import dev.holdfast.agent.postgres.Observation;
 import dev.holdfast.agent.postgres.Patience;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.postgres.PostgresException;
@@ -16,6 +18,7 @@ import dev.holdfast.agent.supervision.GuardLoop;
 import dev.holdfast.agent.supervision.Housekeeping;
 import dev.holdfast.agent.supervision.LeaseWatch;
 import dev.holdfast.agent.supervision.ShutdownSwitchover;
+import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.agent.supervision.Wakefulness;
 import dev.holdfast.client.HttpClients;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -57,6 +61,8 @@ class AgentConfiguration {
     private static final Duration REPLACED_DATA_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration DRIFT_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration STORAGE_CHECK_INTERVAL = Duration.ofMillis(900);
 
     private static final Duration CONTROL_API_TIMEOUT = Duration.ofSeconds(5);
 
@@ -121,13 +127,17 @@ class AgentConfiguration {
                 UUID.randomUUID().toString());
     }
 
+    @Bean
+    CommandFailures commandFailures(PostgresEngine engine, PrimaryLease lease, LongSupplier nanoClock) {
+        return new CommandFailures(new PostgresWork(engine, lease), nanoClock);
+    }
+
     @Bean(initMethod = "resumeAfterRestart")
-    OrderDesk orderDesk(
-            RecordFile recordFile, PostgresEngine engine, PrimaryLease lease, AgentSettings settings, Bell bell)
+    OrderDesk orderDesk(RecordFile recordFile, CommandFailures commands, AgentSettings settings, Bell bell)
             throws IOException {
         return new OrderDesk(
                 recordFile,
-                new PostgresWork(engine, lease),
+                commands,
                 settings.orderWait(),
                 Thread.ofVirtual().name("order-", 0).factory(),
                 bell);
@@ -208,6 +218,27 @@ class AgentConfiguration {
                 new DriftMonitor(engine, desk, guard)::check,
                 DRIFT_CHECK_INTERVAL,
                 Thread.ofPlatform().name("drift").factory());
+    }
+
+    @Bean
+    StorageProbe storageProbe(PostgresEngine engine, Guard guard, AgentSettings settings, LongSupplier nanoClock) {
+        // A write that blocks must not occupy the carrier of a virtual thread.
+        Executor writer =
+                write -> Thread.ofPlatform().name("storage-write").daemon().start(write);
+        return new StorageProbe(
+                engine::probeStorage,
+                () -> guard.status().seen().flatMap(Observation::flushed),
+                settings.writeTimeout(),
+                writer,
+                nanoClock);
+    }
+
+    @Bean(initMethod = "start")
+    GuardLoop storageLoop(StorageProbe probe) {
+        return new GuardLoop(
+                probe::check,
+                STORAGE_CHECK_INTERVAL,
+                Thread.ofPlatform().name("storage").factory());
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.holdfast.agent.config;
 
 import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.ReplicationTls;
 import dev.holdfast.agent.supervision.GuardTimings;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
@@ -35,6 +36,7 @@ import org.springframework.validation.annotation.Validated;
  * @param freezeTolerance how long the agent may have been stopped without putting the role of a primary in doubt
  * @param confirmationTimeout how long after a freeze a primary serves on before its clients are kept out
  * @param isolationTimeout how long a primary may hear neither the control plane nor its synchronous standbys
+ * @param writeTimeout how long storage may complete no write before the node is reported as unable to commit
  * @param keepReplaced how long data directories are kept that a rewind or clone replaced
  * @param keepReplacedCopies how many of them are kept at most
  */
@@ -65,6 +67,9 @@ public record AgentSettings(
 
         @DefaultValue("10s") @NotNull @DurationMin(seconds = 1) @DurationMax(hours = 1)
         Duration isolationTimeout,
+
+        @DefaultValue("10s") @NotNull @DurationMin(seconds = 2) @DurationMax(days = 1)
+        Duration writeTimeout,
 
         @DefaultValue("1d") @NotNull @DurationMin(seconds = 0) @DurationMax(days = 365)
         Duration keepReplaced,
@@ -102,6 +107,8 @@ public record AgentSettings(
      * @param replicationNetworks from which other agents and standbys come, as {@code pg_hba.conf} writes them
      * @param hba {@code pg_hba.conf} records for clients, one line each; they precede those that the file already has
      * @param username a superuser, the same on all nodes
+     * @param sslMode libpq SSL mode of connections to other nodes; {@code require} and stricter also write {@code hostssl} records
+     * @param sslRootCert path of the CA certificates for {@code verify-ca} and {@code verify-full}
      * @param parameters further settings of PostgreSQL that the agent writes for you
      * @param archiveCommand {@code archive_command} of whichever node is the primary; empty leaves archiving to the user
      * @param restoreCommand {@code restore_command} for a standby that needs log which the primary has removed
@@ -124,6 +131,15 @@ public record AgentSettings(
             @DefaultValue List<@Pattern(regexp = HBA_RECORD, message = HBA_RULE) String> hba,
             @DefaultValue("holdfast") @NotBlank String username,
             @NotBlank String password,
+
+            @DefaultValue("prefer")
+            @NotNull
+            @Pattern(
+                    regexp = "disable|prefer|require|verify-ca|verify-full",
+                    message = "must be disable, prefer, require, verify-ca or verify-full")
+            String sslMode,
+
+            Optional<@Size(min = 1) String> sslRootCert,
             @DefaultValue Map<String, String> parameters,
             Optional<@Size(min = 1) String> archiveCommand,
             Optional<@Size(min = 1) String> restoreCommand,
@@ -172,7 +188,14 @@ public record AgentSettings(
                 stateDirectory.toAbsolutePath().resolve("postgres.log"),
                 new EngineSettings.Network(
                         postgres.port(), postgres.listenAddresses(), postgres.replicationNetworks(), postgres.hba()),
-                new EngineSettings.Access(postgres.username(), postgres.password()),
+                new EngineSettings.Access(
+                        postgres.username(),
+                        postgres.password(),
+                        new ReplicationTls(
+                                postgres.sslMode(),
+                                postgres.sslRootCert()
+                                        .map(path ->
+                                                Path.of(path).toAbsolutePath().toString()))),
                 postgres.allParameters(),
                 postgres.restoreCommand(),
                 new EngineSettings.Limits(

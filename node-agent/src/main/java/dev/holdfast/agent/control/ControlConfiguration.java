@@ -1,9 +1,11 @@
 package dev.holdfast.agent.control;
 
 import dev.holdfast.agent.lease.PrimaryLease;
+import dev.holdfast.agent.order.CommandFailures;
 import dev.holdfast.agent.order.OrderDesk;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.supervision.Guard;
+import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.agent.supervision.Wakefulness;
 import dev.holdfast.api.agent.PostgresState;
 import io.micrometer.core.instrument.Gauge;
@@ -26,8 +28,10 @@ class ControlConfiguration {
             Guard guard,
             Wakefulness wakefulness,
             PrimaryLease lease,
+            StorageProbe storage,
+            CommandFailures failures,
             LongSupplier nanoClock) {
-        return new Reports(engine, desk, guard, wakefulness, lease, nanoClock);
+        return new Reports(engine, desk, guard, wakefulness, lease, storage, failures, nanoClock);
     }
 
     @Bean

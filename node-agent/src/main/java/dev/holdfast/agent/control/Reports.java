@@ -5,12 +5,14 @@ import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.order.AgentRecord;
 import dev.holdfast.agent.order.AgentRecord.Handled;
 import dev.holdfast.agent.order.Assignment;
+import dev.holdfast.agent.order.CommandFailures;
 import dev.holdfast.agent.order.OrderDesk;
 import dev.holdfast.agent.postgres.Observation;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.postgres.PostgresException;
 import dev.holdfast.agent.supervision.Guard;
 import dev.holdfast.agent.supervision.NodeStatus;
+import dev.holdfast.agent.supervision.StorageProbe;
 import dev.holdfast.agent.supervision.Wakefulness;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.PostgresRole;
@@ -18,6 +20,7 @@ import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.StandbyView;
 import dev.holdfast.model.replication.Exposure;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.NodeConditions;
 import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.topology.DnsLabel;
@@ -46,6 +49,8 @@ final class Reports {
     private final Guard guard;
     private final Wakefulness wakefulness;
     private final PrimaryLease lease;
+    private final StorageProbe storage;
+    private final CommandFailures failures;
     private final LongSupplier nanoClock;
     private final AtomicLong sequence = new AtomicLong();
 
@@ -55,12 +60,16 @@ final class Reports {
             Guard guard,
             Wakefulness wakefulness,
             PrimaryLease lease,
+            StorageProbe storage,
+            CommandFailures failures,
             LongSupplier nanoClock) {
         this.engine = engine;
         this.desk = desk;
         this.guard = guard;
         this.wakefulness = wakefulness;
         this.lease = lease;
+        this.storage = storage;
+        this.failures = failures;
         this.nanoClock = nanoClock;
     }
 
@@ -108,7 +117,16 @@ final class Reports {
                         guard.knownEnd(),
                         known("diverged logs", () -> Optional.of(engine.diverged()))
                                 .orElse(List.of()),
-                        engine.drift()));
+                        engine.drift(),
+                        conditions(seen.or(status::seen))));
+    }
+
+    private NodeConditions conditions(Optional<Observation> seen) {
+        return new NodeConditions(
+                storage.stalledFor(),
+                seen.map(Observation::applyDelay).orElse(Duration.ZERO),
+                seen.map(Observation::logicalSlots).orElse(List.of()),
+                failures.repeated());
     }
 
     /** That a server has been stopped by order is told before the guard has looked again: a switchover waits for it. */

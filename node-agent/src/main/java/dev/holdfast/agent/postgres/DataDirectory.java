@@ -5,25 +5,37 @@ import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.topology.NodeId;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The files of a data directory that the agent reads and writes. Each change is durable when it returns. */
 final class DataDirectory {
 
+    private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
+
     private static final String STANDBY_SIGNAL = "standby.signal";
 
     /** The user's own; a copy of another node's data doesn't replace them. */
-    private static final List<String> OF_THE_USER =
-            List.of("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf");
+    static final List<String> OF_THE_USER = List.of(
+            "postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf", "server.crt", "server.key");
 
     /** Among the data, so that both change places in one step. */
     private static final String CLONED_BY = "holdfast.cloned-by";
 
     private static final int CLONED_BY_WORDS = 3;
+
+    /** Base backups omit files with this prefix. */
+    private static final String STORAGE_PROBE = "pgsql_tmp.holdfast.probe";
 
     private final Path folder;
     private final Path configuration;
@@ -83,7 +95,7 @@ final class DataDirectory {
     }
 
     /** Writes the agent's settings and entries; touches the user's files only to name ours in them, once. */
-    void configure(OwnedSettings settings, String role, EngineSettings.Network network, boolean closed)
+    void configure(OwnedSettings settings, EngineSettings.Access access, EngineSettings.Network network, boolean closed)
             throws PostgresException {
         attempt("write the agent's settings", () -> {
             if (settings.receiving().isPresent()) {
@@ -100,7 +112,13 @@ final class DataDirectory {
             }
             Path hba = configuration.resolve("pg_hba.conf");
             String entries = Files.readString(hba);
-            String wanted = HbaBlock.applied(entries, role, network.replicationNetworks(), network.hba(), closed);
+            String wanted = HbaBlock.applied(
+                    entries,
+                    access.username(),
+                    access.tls().isRequired(),
+                    network.replicationNetworks(),
+                    network.hba(),
+                    closed);
             if (!wanted.equals(entries)) {
                 DurableFile.edit(hba, wanted);
             }
@@ -108,7 +126,32 @@ final class DataDirectory {
         });
     }
 
+    /** Writes and flushes a file in the data directory and in {@code pg_wal}, which may be on different file systems. */
+    void probeStorage() throws IOException {
+        for (Path directory : List.of(folder, folder.resolve("pg_wal"))) {
+            Path file = directory.resolve(STORAGE_PROBE);
+            try {
+                if (Files.notExists(file)) {
+                    DurableFile.writeFor(folder, file, "0");
+                }
+            } catch (IOException e) {
+                // Without space or inodes for a new file, PostgreSQL may still commit by reusing WAL segments.
+                log.debug("Cannot create {}", file, e);
+                continue;
+            }
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+                channel.write(ByteBuffer.wrap(new byte[] {'0'}), 0);
+                channel.force(false);
+            } catch (AccessDeniedException e) {
+                // It was restored with another owner, and is created again by the next probe.
+                Files.delete(file);
+            }
+        }
+    }
+
     private void writePasswords(String wanted) throws IOException {
+        // Earlier versions used this name, which base backups include.
+        Files.deleteIfExists(folder.resolve("holdfast.pgpass"));
         Path file = folder.resolve(OwnedSettings.PASSWORD_FILE);
         if (!Files.exists(file) || !Files.readString(file).equals(wanted)) {
             DurableFile.write(file, wanted);
@@ -144,6 +187,9 @@ final class DataDirectory {
                 if (Files.exists(other.resolve(name))) {
                     Files.copy(other.resolve(name), folder.resolve(name), StandardCopyOption.REPLACE_EXISTING);
                     DurableFile.giveToOwnerOf(folder, folder.resolve(name));
+                    try (FileChannel copy = FileChannel.open(folder.resolve(name))) {
+                        copy.force(true);
+                    }
                 }
             }
             return folder;

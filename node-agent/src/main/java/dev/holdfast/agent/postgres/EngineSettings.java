@@ -44,7 +44,7 @@ public record EngineSettings(
     }
 
     /** The role, a superuser, by which the agents of a cluster ask one another's servers. */
-    public record Access(String username, String password) {
+    public record Access(String username, String password, ReplicationTls tls) {
 
         /** Leaves the password out. */
         @Override

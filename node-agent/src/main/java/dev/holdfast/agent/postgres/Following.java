@@ -1,6 +1,7 @@
 package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.postgres.PostgresEngine.Done;
+import dev.holdfast.model.replication.DivergedTail;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.replication.SlotName;
@@ -26,13 +27,21 @@ final class Following {
     private final LocalServer local;
     private final Replacement replacement;
     private final StandbyCopies copies;
+    private final InPlaceRewind inPlace;
     private final LostLog lostLog;
     private final InstantSource clock;
 
-    Following(LocalServer local, Replacement replacement, StandbyCopies copies, LostLog lostLog, InstantSource clock) {
+    Following(
+            LocalServer local,
+            Replacement replacement,
+            StandbyCopies copies,
+            InPlaceRewind inPlace,
+            LostLog lostLog,
+            InstantSource clock) {
         this.local = local;
         this.replacement = replacement;
         this.copies = copies;
+        this.inPlace = inPlace;
         this.lostLog = lostLog;
         this.clock = clock;
     }
@@ -40,6 +49,9 @@ final class Following {
     Done follow(Endpoint upstream, OrderNumber number) throws PostgresException, InterruptedException {
         replacement.recover();
         DataDirectory data = local.data();
+        if (local.unusableData().isSet()) {
+            return reinitialise(upstream, number);
+        }
         if (!data.exists()) {
             local.requireNoData();
             return reinitialise(upstream, number);
@@ -159,6 +171,9 @@ final class Following {
 
     /** Clones the upstream and streams from it; what was here is kept beside it. */
     Done reinitialise(Endpoint upstream, OrderNumber number) throws PostgresException, InterruptedException {
+        if (local.unusableData().isSet()) {
+            inPlace.killOrphan();
+        }
         stopPrimary();
         try (Server source = local.at(upstream).keepingSessions()) {
             Observation primary = awaitPrimary(source);
@@ -283,17 +298,43 @@ final class Following {
 
     private Done replaceDiverged(Endpoint upstream, Server source, Observation primary, OrderNumber number)
             throws PostgresException, InterruptedException {
-        copies.requireCopyable(source);
         local.stop();
-        lostLog.measure(source, primary, number);
-        Optional<String> failure = copies.rewind(upstream, source);
-        if (failure.isEmpty()) {
-            return putInPlace(upstream, "rewound to " + upstream, local.clonedBy());
+        Optional<DivergedTail.Extent> diverged = lostLog.measure(source, primary, number);
+        Optional<OrderNumber> clonedBy = local.clonedBy();
+        Optional<String> failure;
+        if (diverged.isPresent() && inPlace.isSafe(source, diverged.get().from())) {
+            Path saved = inPlace.saveDivergedWal(diverged.get(), primary.segmentSize(), clock.instant());
+            failure = inPlace.rewind(upstream, source, saved);
+            if (failure.isEmpty()) {
+                return startRewound(upstream, saved, clonedBy);
+            }
+        } else {
+            failure = copies.rewind(upstream, source);
+            if (failure.isEmpty()) {
+                return putInPlace(upstream, "rewound to " + upstream, clonedBy);
+            }
         }
+        log.warn("Cloning {}, because {}", upstream, failure.get());
         copies.makeRoom(source);
         copies.clone(upstream, source);
         local.parameters().cloneFrom(source.ceilings(local.limits().call()));
         return putInPlace(upstream, "cloned from " + upstream + ", because " + failure.get(), Optional.of(number));
+    }
+
+    /** {@code pg_rewind} has replaced the configuration files with the primary's. */
+    private Done startRewound(Endpoint upstream, Path saved, Optional<OrderNumber> clonedBy)
+            throws PostgresException, InterruptedException {
+        DataDirectory data = local.data();
+        data.putStandbySignal();
+        data.keepSettingsOf(saved);
+        data.markCloned(local.settings().node(), clonedBy);
+        local.configure(local.asStandby(Optional.of(upstream)), false);
+        String how = "rewound in place to " + upstream;
+        lostLog.keptIn(Optional.of(saved), how);
+        local.unusableData().clear();
+        local.start();
+        awaitStreaming(upstream);
+        return new Done(how + "; the diverged WAL is in " + saved, Optional.of(saved));
     }
 
     /** @param clonedBy goes into place together with the data; a copy has that of the server that it was made of */
@@ -302,15 +343,19 @@ final class Following {
         EngineSettings settings = local.settings();
         DataDirectory draft =
                 new DataDirectory(replacement.draft(), settings.configuration().orElse(replacement.draft()));
+        // An unfinished rewind may have replaced the node's own files with the primary's.
+        Optional<Path> saved = local.unusableData().saved();
         if (local.data().exists()) {
-            draft.keepSettingsOf(settings.data());
+            draft.keepSettingsOf(saved.orElse(settings.data()));
         }
         draft.putStandbySignal();
         draft.markCloned(settings.node(), clonedBy);
         local.configure(draft, local.asStandby(Optional.of(upstream)), false);
         local.stop();
+        copies.keepWalLink(local.unusableData());
         Optional<Path> kept = replacement.putDraftInPlace(clock.instant());
-        lostLog.keptIn(kept, how);
+        local.unusableData().clear();
+        lostLog.keptIn(saved.or(() -> kept), how);
         local.start();
         awaitStreaming(upstream);
         return new Done(how + kept.map(path -> "; the old data are in " + path).orElse(""), kept);
@@ -350,6 +395,7 @@ final class Following {
         local.sql().ask(local.limits().call(), """
                 SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots
                 WHERE slot_type = 'physical' AND NOT active AND starts_with(slot_name, ?)""", SlotName.PREFIX);
+        LogicalSlots.dropOrphans(local);
     }
 
     /** For a server that runs as a standby. */

@@ -35,15 +35,18 @@ final class HbaBlock {
      * The file with the block as it is to be.
      *
      * @param role of the agents
+     * @param tls whether the agents and standbys must use TLS
      * @param networks from which other agents and standbys come, in the form of the file
      * @param clients records for clients, which have no effect while the server is closed
      * @param closed whether everyone else is kept out
      */
-    static String applied(String file, String role, List<String> networks, List<String> clients, boolean closed) {
+    static String applied(
+            String file, String role, boolean tls, List<String> networks, List<String> clients, boolean closed) {
         List<String> block = new ArrayList<>();
         block.add(BEGIN);
         for (String network : concat(List.of("127.0.0.1/32", "::1/128"), networks)) {
-            block.add("host all,replication " + quoted(role) + " " + network + " scram-sha-256");
+            block.add(
+                    (tls ? "hostssl" : "host") + " all,replication " + quoted(role) + " " + network + " scram-sha-256");
         }
         if (closed) {
             block.add(LOCAL_CLOSED);

@@ -293,6 +293,11 @@ final class LateArchiving {
         }
     }
 
+    /** Returns the names of the WAL files that are waiting to be archived. */
+    static List<String> unarchived(Path data) throws PostgresException {
+        return marked(data, LEFT);
+    }
+
     /** Marks nothing as left: of a copy, whose original is looked after itself. */
     static void settleAll(Path data) throws PostgresException {
         for (String file : marked(data, LEFT)) {

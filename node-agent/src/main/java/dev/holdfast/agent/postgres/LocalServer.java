@@ -35,6 +35,7 @@ final class LocalServer {
     private final Server server;
     private final Doorbell door;
     private final DeclaredParameters parameters;
+    private final UnusableDataMarker unusableData;
     private volatile String endKnownIn = "";
     private volatile Optional<Configured> configured = Optional.empty();
     private volatile Optional<String> slotLog = Optional.empty();
@@ -53,7 +54,11 @@ final class LocalServer {
         this.postmaster = new Postmaster(settings, patience, onExit);
         this.parameters = new DeclaredParameters(settings);
         this.address = new Endpoint("127.0.0.1", settings.network().port());
-        this.server = at(address).keepingSessions();
+        this.unusableData = new UnusableDataMarker(settings);
+        // The certificate need not be valid for the loopback address.
+        this.server = new Server(
+                        address, settings.access().username(), settings.access().password(), ReplicationTls.DEFAULT)
+                .keepingSessions();
         this.door = new Doorbell(address, patience::now);
     }
 
@@ -77,6 +82,10 @@ final class LocalServer {
         return data;
     }
 
+    UnusableDataMarker unusableData() {
+        return unusableData;
+    }
+
     LogDirectory log() {
         return log;
     }
@@ -89,7 +98,10 @@ final class LocalServer {
     /** Another node's server, by the same role. */
     Server at(Endpoint address) {
         return new Server(
-                address, settings.access().username(), settings.access().password());
+                address,
+                settings.access().username(),
+                settings.access().password(),
+                settings.access().tls());
     }
 
     boolean isRunning() {
@@ -110,6 +122,10 @@ final class LocalServer {
     }
 
     void start() throws PostgresException, InterruptedException {
+        if (unusableData.isSet()) {
+            throw new PostgresException(
+                    "The data directory is unusable, because a rewind or clone was interrupted. The node must be cloned");
+        }
         if (data.majorVersion() != programs.majorVersion()) {
             throw new PostgresException("the data are of PostgreSQL " + data.majorVersion() + ", and the programs of "
                     + programs.majorVersion());
@@ -306,7 +322,7 @@ final class LocalServer {
 
     void configure(DataDirectory directory, OwnedSettings wanted, boolean closed) throws PostgresException {
         configured = Optional.of(new Configured(wanted, closed));
-        directory.configure(wanted, settings.access().username(), settings.network(), closed);
+        directory.configure(wanted, settings.access(), settings.network(), closed);
         removeOverrides(directory);
     }
 
@@ -346,7 +362,8 @@ final class LocalServer {
                         from,
                         settings.node(),
                         settings.access().username(),
-                        settings.access().password())),
+                        settings.access().password(),
+                        settings.access().tls())),
                 Optional.of(OwnedSettings.NOBODY));
     }
 

@@ -95,6 +95,14 @@ final class LogDirectory {
                 || !tail(checkpoint).end().isBefore(end);
     }
 
+    /** Returns the names of the segments, of any timeline, that hold WAL between the two positions. */
+    List<String> filesCovering(Lsn from, Lsn end, long segmentSize) throws PostgresException {
+        return segments().stream()
+                .filter(name ->
+                        compare(name, from.value(), segmentSize) >= 0 && compare(name, end.value(), segmentSize) <= 0)
+                .toList();
+    }
+
     /** Whether a whole record begins there. */
     boolean goesOn(Lsn from) throws PostgresException {
         return LogTail.goesOn(folder, segments(), from);

@@ -43,15 +43,17 @@ final class LostLog {
      * Measures it, before data that don't run are replaced. What can't be measured is told in the agent's log, and replaced all
      * the same: the cluster needs its standby, and the old data are kept.
      */
-    void measure(Server source, Observation primary, OrderNumber number) throws PostgresException {
-        if (!local.data().exists() || local.isRunning()) {
-            return;
+    Optional<Extent> measure(Server source, Observation primary, OrderNumber number) throws PostgresException {
+        if (!local.data().exists() || local.isRunning() || local.unusableData().isSet()) {
+            return Optional.empty();
         }
         // What was measured before and not replaced since is measured anew.
         List<DivergedTail> tails = new ArrayList<>(newest());
         tails.removeIf(tail -> tail.kept().isEmpty());
-        tails.add(new DivergedTail(number.epoch(), extent(source, primary), Optional.empty()));
+        Optional<Extent> extent = extent(source, primary);
+        tails.add(new DivergedTail(number.epoch(), extent, Optional.empty()));
         remember(tails.subList(Math.max(0, tails.size() - REMEMBERED), tails.size()));
+        return extent;
     }
 
     /** Whether the server, which was not shut down, may have log that the upstream lacks. */

@@ -4,6 +4,7 @@ import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param startedAt tells one run of the server from another
  * @param segmentSize of the log's files, in bytes
  * @param slots that agents have made on it, by name
+ * @param logicalSlots that it has as a primary, or would keep if it were promoted
+ * @param applyDelay {@code recovery_min_apply_delay}
  * @param endKnown whether {@code flushed} is all that the server has: a standby that was started has to apply first what it
  *     had received before
  */
@@ -36,11 +39,14 @@ public record Observation(
         long segmentSize,
         boolean endKnown,
         List<Standby> standbys,
-        List<String> slots) {
+        List<String> slots,
+        List<String> logicalSlots,
+        Duration applyDelay) {
 
     public Observation {
         standbys = List.copyOf(standbys);
         slots = List.copyOf(slots);
+        logicalSlots = List.copyOf(logicalSlots);
     }
 
     /**
@@ -81,7 +87,9 @@ public record Observation(
                 segmentSize,
                 otherEndKnown,
                 standbys,
-                slots);
+                slots,
+                logicalSlots,
+                applyDelay);
     }
 
     /** Whether as many of these standbys as commits wait for have the log up to there on disk. */

@@ -7,7 +7,9 @@ import dev.holdfast.model.topology.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +46,8 @@ record OwnedSettings(
 
     private static final String NOBODY_NAME = "\"holdfast nobody\"";
 
+    private static final Pattern QUOTED_NODE = Pattern.compile("\"([a-z0-9-]+)\"");
+
     static final String FILE = "holdfast.conf";
 
     /** Of connections between servers: a cut network is noticed within about ten seconds, not after the default of two hours. */
@@ -63,7 +67,7 @@ record OwnedSettings(
      *
      * @param node its own name
      */
-    record Receiving(Endpoint upstream, NodeId node, String username, String password) {
+    record Receiving(Endpoint upstream, NodeId node, String username, String password, ReplicationTls tls) {
 
         /** As a connection string of libpq. Without the password, for PostgreSQL logs each change of it. */
         String connection() {
@@ -71,12 +75,14 @@ record OwnedSettings(
             parts.put("host", upstream.host());
             parts.put("port", Integer.toString(upstream.port()));
             parts.put("user", username);
+            // Slot synchronization connects to this database. Streaming ignores it.
+            parts.put("dbname", "postgres");
             parts.put("passfile", PASSWORD_FILE);
             parts.put("application_name", node.value());
             parts.put("connect_timeout", "3");
             return parts.entrySet().stream()
                     .map(part -> part.getKey() + "=" + LibpqText.quoted(part.getValue()))
-                    .collect(Collectors.joining(" ", "", KEEPALIVES));
+                    .collect(Collectors.joining(" ", "", tls.libpqOptions() + KEEPALIVES));
         }
 
         /** The content of {@link #PASSWORD_FILE}, in which colons divide. */
@@ -152,12 +158,26 @@ record OwnedSettings(
         // After a crash the agent decides whether and as what the server starts; by itself it would admit clients at
         // once.
         settings.put("restart_after_crash", "off");
+        if (Set.of("on", "true", "yes", "1").contains(settings.getOrDefault("sync_replication_slots", "off"))) {
+            settings.putIfAbsent("hot_standby_feedback", "on");
+            // A subscriber that got ahead of the promoted standby would skip changes of the new timeline.
+            settings.putIfAbsent("synchronized_standby_slots", synchronousSlots());
+        }
         return settings.entrySet().stream()
                 .map(setting -> setting.getKey() + " = " + quoted(setting.getValue()))
                 .collect(Collectors.joining(
                         "\n",
                         "# Written by Holdfast's node-agent, which replaces the whole file. Put settings of your own elsewhere.\n",
                         "\n"));
+    }
+
+    /** Returns the physical slots of the standbys in {@code synchronous_standby_names}. */
+    private String synchronousSlots() {
+        return QUOTED_NODE
+                .matcher(synchronous.orElse(""))
+                .results()
+                .map(name -> SlotName.of(new NodeId(name.group(1))))
+                .collect(Collectors.joining(","));
     }
 
     /** PostgreSQL reads backslashes in its files as the beginning of something, unlike in SQL. */

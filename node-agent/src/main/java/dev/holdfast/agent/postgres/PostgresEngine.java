@@ -67,8 +67,9 @@ public final class PostgresEngine {
         this.replacement = new Replacement(settings.data());
         this.lostLog = new LostLog(settings.log().resolveSibling("diverged-tail.json"), local);
         this.lateArchiving = new LateArchiving(local, programs, replacement, clock);
-        this.following =
-                new Following(local, replacement, new StandbyCopies(settings, programs, replacement), lostLog, clock);
+        StandbyCopies copies = new StandbyCopies(settings, programs, replacement);
+        this.following = new Following(
+                local, replacement, copies, new InPlaceRewind(local, programs, replacement, copies), lostLog, clock);
         this.commits = new CommitSettings(
                 local, work -> Thread.ofVirtual().name("beside-commits").start(work));
         this.primacy = new Primacy(local, commits, onChange);
@@ -275,6 +276,14 @@ public final class PostgresEngine {
         return primacy.resume(synchronous, minimumPosition);
     }
 
+    /** Writes and flushes a small file beside the data and the WAL. Blocks for as long as storage does. Safe at any time. */
+    public void probeStorage() throws IOException {
+        // A stopped server's directory may be in the middle of a copy or rewind.
+        if (local.isRunning()) {
+            local.data().probeStorage();
+        }
+    }
+
     /** Returns the most recent drift, oldest first. */
     public List<Drift> drift() {
         return local.drift().recent();
@@ -374,7 +383,7 @@ public final class PostgresEngine {
     /** Runs a standby that doesn't run: as it is, or, where it may have diverged, as {@link #follow} does. */
     public Done restoreStandby(Optional<Endpoint> upstream, OrderNumber number)
             throws PostgresException, InterruptedException {
-        boolean asItIs = local.data().exists() && !local.isPrimaryByItsData();
+        boolean asItIs = !local.unusableData().isSet() && local.data().exists() && !local.isPrimaryByItsData();
         return asItIs || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), number);
     }
 

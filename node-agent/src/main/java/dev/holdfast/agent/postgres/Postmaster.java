@@ -86,7 +86,7 @@ final class Postmaster {
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(programs.command("postgres", arguments));
         try {
-            Process process = new ProcessBuilder(command)
+            Process process = Programs.process(command)
                     .redirectErrorStream(true)
                     .redirectOutput(
                             ProcessBuilder.Redirect.appendTo(settings.log().toFile()))

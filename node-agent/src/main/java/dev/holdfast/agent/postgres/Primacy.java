@@ -141,7 +141,8 @@ final class Primacy {
         if (!local.log().reaches(local.data().control().checkpoint(), position)) {
             String problem = "The data directory was rolled back: its WAL ends before LSN " + position
                     + ", which a standby has flushed. The server is not started as the primary";
-            local.drift().record(problem, false);
+            // The quorum counts on the former primary to hold every acknowledged write.
+            local.drift().record(problem, true);
             throw new PostgresException(problem);
         }
     }

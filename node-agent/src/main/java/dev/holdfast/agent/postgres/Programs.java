@@ -27,6 +27,10 @@ final class Programs {
 
     private static final Pattern FOLDER_VERSION = Pattern.compile("(?:pgsql-)?(\\d+)");
 
+    /** Others are passed on, because {@code archive_command} may need them. */
+    private static final Pattern AGENT_VARIABLES = Pattern.compile(
+            "(HOLDFAST_|SPRING_|XDG_|SUDO_).*|PG(HOST|PORT|USER|PASS|SERVICE|OPTIONS|SSL|REQUIRE|APPNAME|DATABASE|TARGET).*");
+
     private static final int OLDEST = 14;
 
     private static final int NEWEST = 18;
@@ -69,6 +73,13 @@ final class Programs {
             }
         }
         return Optional.ofNullable(found.lastEntry()).map(Map.Entry::getValue);
+    }
+
+    /** Returns a builder without the agent's own settings and secrets, and without libpq defaults that would redirect a connection. */
+    static ProcessBuilder process(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeIf(AGENT_VARIABLES.asMatchPredicate());
+        return builder;
     }
 
     boolean has(String program) {
@@ -152,8 +163,7 @@ final class Programs {
         String name = command.toString();
         Path output = temporary(name);
         try {
-            ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+            ProcessBuilder builder = process(command).redirectErrorStream(true).redirectOutput(output.toFile());
             builder.environment().putAll(environment);
             directory.ifPresent(folder -> builder.directory(folder.toFile()));
             Process process = builder.start();

@@ -104,6 +104,17 @@ final class Replacement {
         }
     }
 
+    /** Keeps the draft, which holds saved WAL and no database, under the same name and retention as old data. */
+    Path keepDraft(Instant now) throws PostgresException {
+        Path name = beside(keptInfix() + TIME.format(afterAllKept(now)));
+        try {
+            DurableFile.rename(draft(), name);
+            return name;
+        } catch (IOException e) {
+            throw new PostgresException("Cannot rename " + draft() + " to " + name + ": " + e, e);
+        }
+    }
+
     /** A clock that was set back must not let an older copy pass for the newest, which is put back after a crash. */
     private Instant afterAllKept(Instant now) throws PostgresException {
         Optional<Instant> newest = kept().reversed().stream().findFirst().flatMap(this::keptSince);
@@ -115,7 +126,8 @@ final class Replacement {
     void recover() throws PostgresException {
         try {
             if (FileTree.isAbsentOrEmpty(data)) {
-                Optional<Path> last = kept().reversed().stream().findFirst();
+                Optional<Path> last =
+                        kept().reversed().stream().findFirst().filter(kept -> Files.exists(kept.resolve("PG_VERSION")));
                 if (last.isPresent()) {
                     Files.deleteIfExists(data);
                     DurableFile.rename(last.get(), data);

@@ -68,8 +68,10 @@ final class Server implements AutoCloseable {
                     WHERE slot_type = 'physical' AND starts_with(slot_name, 'holdfast_')) AS slots,
                 NOT pg_is_in_recovery() OR pg_last_wal_receive_lsn() IS NOT NULL
                     OR EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
-                        AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')) AS end_known
-            FROM (SELECT 1) AS one LEFT JOIN pg_stat_wal_receiver AS r ON true""";
+                        AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')) AS end_known,
+                   (extract(epoch FROM current_setting('recovery_min_apply_delay')::interval) * 1000)::bigint AS apply_delay,
+                   (%s) AS logical_slots
+            FROM (SELECT 1) AS one LEFT JOIN pg_stat_wal_receiver AS r ON true""".formatted(LogicalSlots.USABLE);
 
     private static final String STANDBYS = """
             SELECT application_name, state, sync_state, sent_lsn, write_lsn, flush_lsn, replay_lsn, reply_time
@@ -78,13 +80,15 @@ final class Server implements AutoCloseable {
     private final Endpoint address;
     private final String username;
     private final String password;
+    private final ReplicationTls tls;
     private final Optional<BasicDataSource> kept;
 
     /** Each question goes over a session of its own. */
-    Server(Endpoint address, String username, String password) {
+    Server(Endpoint address, String username, String password, ReplicationTls tls) {
         this.address = address;
         this.username = username;
         this.password = password;
+        this.tls = tls;
         this.kept = Optional.empty();
     }
 
@@ -92,6 +96,7 @@ final class Server implements AutoCloseable {
         this.address = each.address;
         this.username = each.username;
         this.password = each.password;
+        this.tls = each.tls;
         this.kept = Optional.of(kept);
     }
 
@@ -239,6 +244,8 @@ final class Server implements AutoCloseable {
         Properties properties = new Properties();
         properties.setProperty("user", username);
         properties.setProperty("password", password);
+        properties.setProperty("sslmode", tls.mode());
+        tls.rootCertificate().ifPresent(path -> properties.setProperty("sslrootcert", path));
         properties.setProperty("ApplicationName", APPLICATION);
         properties.setProperty("options", SESSION_OPTIONS);
         long seconds = Math.max(1, answerLimit.toSeconds());
@@ -261,7 +268,6 @@ final class Server implements AutoCloseable {
                         row.getInt("sender_port"),
                         lsn(row, "latest_end_lsn")))
                 : Optional.empty();
-        String slots = text(row, "slots");
         return new Observation(
                 row.getBoolean("in_recovery"),
                 row.getLong("timeline"),
@@ -277,7 +283,14 @@ final class Server implements AutoCloseable {
                 row.getLong("segment_size"),
                 row.getBoolean("end_known"),
                 standbys,
-                slots.isEmpty() ? List.of() : List.of(slots.split(" ", -1)));
+                words(row, "slots"),
+                words(row, "logical_slots"),
+                Duration.ofMillis(row.getLong("apply_delay")));
+    }
+
+    private static List<String> words(ResultSet row, String column) throws SQLException {
+        String text = text(row, column);
+        return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
     }
 
     private static Observation.Standby standby(ResultSet row) throws SQLException {

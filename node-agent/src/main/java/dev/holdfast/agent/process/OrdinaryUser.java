@@ -20,10 +20,12 @@ public final class OrdinaryUser {
 
     /**
      * Takes the user and then the command, which gets all groups of the user: keys for TLS may be for one of them only.
-     * {@code setpriv} finds out about the others, but not which one is the user's own.
+     * {@code setpriv} finds out about the others, but not which one is the user's own. libpq falls back to an unencrypted
+     * connection if it cannot read {@code $HOME/.postgresql}, so the command gets the user's home directory.
      */
     private static final String WITH_GROUPS =
-            "exec setpriv --reuid=\"$0\" --regid=\"$(id -g \"$0\")\" --init-groups -- \"$@\"";
+            "export USER=\"$0\" LOGNAME=\"$0\" HOME=\"$(getent passwd \"$0\" | cut -d: -f6)\"; "
+                    + "exec setpriv --reuid=\"$0\" --regid=\"$(id -g \"$0\")\" --init-groups -- \"$@\"";
 
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -59,6 +61,8 @@ public final class OrdinaryUser {
         // In a container the owner may be a mere number, which is in no groups.
         return name.equals(Integer.toString(uid))
                 ? List.of(
+                        "env",
+                        "HOME=" + owned,
                         "setpriv",
                         "--reuid=" + uid,
                         "--regid=" + Files.getAttribute(owned, "unix:gid"),

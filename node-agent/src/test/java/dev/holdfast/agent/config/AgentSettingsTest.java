@@ -42,6 +42,8 @@ class AgentSettingsTest {
                         List.of(),
                         "holdfast",
                         "secret",
+                        "prefer",
+                        Optional.empty(),
                         Map.of(),
                         Optional.empty(),
                         Optional.empty(),

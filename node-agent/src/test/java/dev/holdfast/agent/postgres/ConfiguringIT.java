@@ -37,7 +37,7 @@ class ConfiguringIT {
                 Optional.empty(),
                 folder.resolve("postgres.log"),
                 new EngineSettings.Network(5432, "127.0.0.1", List.of("samenet"), List.of()),
-                new EngineSettings.Access("holdfast", "secret"),
+                new EngineSettings.Access("holdfast", "secret", ReplicationTls.DEFAULT),
                 Map.of(),
                 Optional.empty(),
                 new EngineSettings.Limits(LIMIT, LIMIT, LIMIT, LIMIT, LIMIT, LIMIT));

@@ -84,8 +84,8 @@ class LogsAndFilesTest {
     void clientRecordsNeitherOpenAClosedServerNorCloseAnOpenOne() {
         List<String> clients = List.of("host shop app all scram-sha-256", "host all all all reject");
 
-        String closed = HbaBlock.applied("", "holdfast", List.of("samenet"), clients, true);
-        String open = HbaBlock.applied(closed, "holdfast", List.of("samenet"), clients, false);
+        String closed = HbaBlock.applied("", "holdfast", false, List.of("samenet"), clients, true);
+        String open = HbaBlock.applied(closed, "holdfast", false, List.of("samenet"), clients, false);
 
         assertThat(closed).containsSubsequence("host all all all reject\n", "host shop app");
         assertThat(open).containsOnlyOnce("host shop app");
@@ -96,8 +96,8 @@ class LogsAndFilesTest {
     void itsEntriesForClientsLeaveTheUsersAlone() {
         String users = "# mine\nlocal all all peer\nhost all all 10.0.0.0/8 scram-sha-256\n";
 
-        String closed = HbaBlock.applied(users, "holdfast", List.of("samenet"), List.of(), true);
-        String open = HbaBlock.applied(closed, "holdfast", List.of("samenet"), List.of(), false);
+        String closed = HbaBlock.applied(users, "holdfast", false, List.of("samenet"), List.of(), true);
+        String open = HbaBlock.applied(closed, "holdfast", false, List.of("samenet"), List.of(), false);
 
         assertThat(HbaBlock.isClosed(closed)).isTrue();
         assertThat(HbaBlock.isClosed(open)).isFalse();
@@ -119,7 +119,11 @@ class LogsAndFilesTest {
                 "*",
                 Map.of("unix_socket_directories", ""),
                 Optional.of(new OwnedSettings.Receiving(
-                        new Endpoint("db-1", 5432), new NodeId("db-2"), "holdfast", "it's: \\ secret")),
+                        new Endpoint("db-1", 5432),
+                        new NodeId("db-2"),
+                        "holdfast",
+                        "it's: \\ secret",
+                        ReplicationTls.DEFAULT)),
                 Optional.of(OwnedSettings.names(new Synchronous(1, Set.of(new NodeId("db-3"), new NodeId("db-1"))))));
 
         assertThat(settings.render())

@@ -30,12 +30,14 @@ public final class ClusterRules {
         DependencyRules.check(id, declared, surroundings, violations);
         BalancingRules.check(declared, surroundings, violations);
         LimitRules.check(declared, violations);
-        atMost(
-                "retries.perTryTimeout",
-                declared.retries().perTryTimeout(),
-                "requestTimeout",
-                declared.retries().requestTimeout(),
-                violations);
+        declared.retries()
+                .perTryTimeout()
+                .ifPresent(timeout -> atMost(
+                        "retries.perTryTimeout",
+                        timeout,
+                        "requestTimeout",
+                        declared.retries().requestTimeout(),
+                        violations));
         declared.ejection()
                 .slowAfter()
                 .ifPresent(slow -> atMost(

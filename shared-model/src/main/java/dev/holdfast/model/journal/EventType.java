@@ -81,6 +81,10 @@ public enum EventType {
     DRIFT_DETECTED,
     /** Drift that weakened durability has ended, and the synchronous quorum holds every acknowledged write again. */
     DURABILITY_RESTORED,
+    /** The primary acknowledges commits without a standby, on request or by {@code onStandbyLoss: DEGRADE}. */
+    DURABILITY_DEGRADED,
+    /** The failover readiness of a cluster, or the set of its conditions, has changed. */
+    READINESS_CHANGED,
     /** A former primary is back, and what its successor lacks of its writes is known, or never will be. */
     LOSS_DETERMINED,
     /** A former primary is back whose successor has every acknowledged write: how, and what else it had. */

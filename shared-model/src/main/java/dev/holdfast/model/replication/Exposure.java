@@ -14,9 +14,14 @@ import java.util.Optional;
  *     last told; empty when it has heard of none
  * @param diverged the ends of the logs that were replaced here by other histories, oldest first; the newest few
  * @param drift the most recent drift that the agent has detected since it started, oldest first
+ * @param conditions that health checks do not see
  */
 public record Exposure(
-        Optional<Duration> lease, Optional<Lsn> knownEnd, List<DivergedTail> diverged, List<Drift> drift) {
+        Optional<Duration> lease,
+        Optional<Lsn> knownEnd,
+        List<DivergedTail> diverged,
+        List<Drift> drift,
+        NodeConditions conditions) {
 
     public static final Exposure NONE = new Exposure(Optional.empty(), Optional.empty(), List.of());
 
@@ -26,10 +31,11 @@ public record Exposure(
         knownEnd = requireNonNullElse(knownEnd, Optional.empty());
         diverged = List.copyOf(requireNonNullElse(diverged, List.of()));
         drift = List.copyOf(requireNonNullElse(drift, List.of()));
+        conditions = requireNonNullElse(conditions, NodeConditions.NONE);
     }
 
-    /** Creates the exposure of a node without drift. */
+    /** Creates the exposure of a node without drift or conditions. */
     public Exposure(Optional<Duration> lease, Optional<Lsn> knownEnd, List<DivergedTail> diverged) {
-        this(lease, knownEnd, diverged, List.of());
+        this(lease, knownEnd, diverged, List.of(), NodeConditions.NONE);
     }
 }

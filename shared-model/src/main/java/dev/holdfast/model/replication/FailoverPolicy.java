@@ -24,6 +24,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
  *     1048576 (1 MiB)
  * @param hooks called before and after; default: none
  * @param verification what is compared afterwards; default: nothing
+ * @param onStandbyLoss what a primary in quorum durability does without any standby; default {@code WAIT}
  */
 public record FailoverPolicy(
         Durability durability,
@@ -33,7 +34,8 @@ public record FailoverPolicy(
         @Valid Timing timing,
         @Valid Flapping flapping,
         @Size(max = 10) List<@NotNull @Valid FailoverHook> hooks,
-        @Valid Verification verification) {
+        @Valid Verification verification,
+        OnStandbyLoss onStandbyLoss) {
 
     public static final FailoverPolicy DEFAULT =
             new FailoverPolicy(Durability.QUORUM, 1, OnCrash.FAIL_OVER, 1L << 20, Timing.DEFAULT, Flapping.DEFAULT);
@@ -44,6 +46,14 @@ public record FailoverPolicy(
         ASYNC,
         /** The data is the service's own matter: what counts is that the old primary is fenced. Only of webhook clusters. */
         FENCE
+    }
+
+    /** The choice between durability and availability when a quorum primary has no standby. */
+    public enum OnStandbyLoss {
+        /** Commits wait until a standby returns or an operator degrades the cluster. */
+        WAIT,
+        /** Commits are acknowledged without a standby until one has caught up. There is no automatic failover meanwhile. */
+        DEGRADE
     }
 
     public enum OnCrash {
@@ -176,6 +186,7 @@ public record FailoverPolicy(
         flapping = requireNonNullElse(flapping, Flapping.DEFAULT);
         hooks = requireNonNullElse(hooks, List.of());
         verification = requireNonNullElse(verification, Verification.NONE);
+        onStandbyLoss = requireNonNullElse(onStandbyLoss, OnStandbyLoss.WAIT);
     }
 
     /** Without hooks and checks. */
@@ -194,7 +205,8 @@ public record FailoverPolicy(
                 timing,
                 flapping,
                 List.of(),
-                Verification.NONE);
+                Verification.NONE,
+                OnStandbyLoss.WAIT);
     }
 
     /** As it may be shown to anyone. */
@@ -204,7 +216,15 @@ public record FailoverPolicy(
 
     public FailoverPolicy with(List<FailoverHook> others) {
         return new FailoverPolicy(
-                durability, synchronousStandbys, onCrash, maximumLagOnFailover, timing, flapping, others, verification);
+                durability,
+                synchronousStandbys,
+                onCrash,
+                maximumLagOnFailover,
+                timing,
+                flapping,
+                others,
+                verification,
+                onStandbyLoss);
     }
 
     /** The hook of that name, if one is declared. */

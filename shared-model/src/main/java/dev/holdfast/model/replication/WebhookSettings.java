@@ -83,7 +83,8 @@ public record WebhookSettings(
                 timing,
                 flapping,
                 hooks,
-                FailoverPolicy.Verification.NONE);
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT);
     }
 
     public WebhookSettings with(List<FailoverHook> others) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
+import java.util.Optional;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
@@ -12,30 +13,35 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * When a gateway tries another node. A request that may have reached a node is tried again only when it is idempotent.
  *
  * @param maxAttempts tries in all, each on an untried node; default 3, 1 switches retries off
- * @param perTryTimeout how long an idempotent request waits for response headers before an untried node is asked, when
- *     the budget allows; default 1 s
- * @param hedge whether another node is asked as well when the first has answered nobody for far longer than the cluster
- *     usually takes, if the request changes nothing and the budget allows; the first good answer counts; default true
+ * @param perTryTimeout time after which an idempotent request without response headers is abandoned and sent to another
+ *     node, which executes it a second time; default: none
+ * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe; default true
  * @param requestTimeout until response headers, over all tries; then 504; default 30 s
  * @param budgetPercent retries allowed, in percent of the requests of the last 10 s; default 20
  * @param budgetMinimumPerSecond retries a second that are allowed however few requests there are; default 3
  */
 public record Retries(
         @Min(1) @Max(10) Integer maxAttempts,
-        @DurationMin(millis = 10) @DurationMax(hours = 1) Duration perTryTimeout,
+        Optional<@DurationMin(millis = 10) @DurationMax(hours = 1) Duration> perTryTimeout,
         Boolean hedge,
         @DurationMin(millis = 10) @DurationMax(hours = 1) Duration requestTimeout,
         @Min(0) @Max(100) Integer budgetPercent,
         @Min(0) @Max(10_000) Integer budgetMinimumPerSecond) {
 
-    public static final Retries DEFAULT = new Retries(3, Duration.ofSeconds(1), true, Duration.ofSeconds(30), 20, 3);
+    public static final Retries DEFAULT = new Retries(3, Optional.empty(), true, Duration.ofSeconds(30), 20, 3);
 
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Retries {
         maxAttempts = requireNonNullElse(maxAttempts, 3);
-        perTryTimeout = requireNonNullElse(perTryTimeout, Duration.ofSeconds(1));
+        perTryTimeout = requireNonNullElse(perTryTimeout, Optional.empty());
         hedge = requireNonNullElse(hedge, true);
         requestTimeout = requireNonNullElse(requestTimeout, Duration.ofSeconds(30));
         budgetPercent = requireNonNullElse(budgetPercent, 20);
         budgetMinimumPerSecond = requireNonNullElse(budgetMinimumPerSecond, 3);
+    }
+
+    /** Returns the time after which a response is considered slow: {@code perTryTimeout} if set, otherwise 1 s. */
+    public Duration slowResponseTime() {
+        return perTryTimeout.orElse(Duration.ofSeconds(1));
     }
 }

@@ -18,6 +18,7 @@ public enum Upstream {
             "rolling-restart",
             "primary",
             "explain",
+            "readiness",
             "replication",
             "failover",
             "switchover",

@@ -78,6 +78,15 @@ public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRo
                 .toList();
     }
 
+    /** Returns the addresses of all other standbys that may have sessions. */
+    public List<Endpoint> addressesExcept(TcpTarget target) {
+        return standbys.stream()
+                .map(Standby::target)
+                .filter(other -> !other.equals(target))
+                .map(TcpTarget::address)
+                .toList();
+    }
+
     @Override
     public boolean keeps(TcpTarget target) {
         return epoch == 0 || admits(target);

@@ -1,0 +1,96 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.failover.promotion.FailoverReadiness;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.model.store.Lease;
+import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.topology.ClusterId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Journals changes of one cluster's failover readiness. Not thread-safe. */
+final class ReadinessJournal {
+
+    /** Shorter changes, such as the steps of a failover or one late report, are not journaled. */
+    private static final Duration STABLE_FOR = Duration.ofSeconds(5);
+
+    private static final String CONDITIONS = "conditions";
+
+    private final ClusterId cluster;
+
+    private final ClusterStateStore store;
+
+    private String current = "";
+
+    private Instant currentSince = Instant.MAX;
+
+    private boolean journaled;
+
+    ReadinessJournal(ClusterId cluster, ClusterStateStore store) {
+        this.cluster = cluster;
+        this.store = store;
+    }
+
+    /** Records the readiness once it is stable, unless the last event says the same, whichever replica wrote that. */
+    void update(FailoverReadiness readiness, Instant now, Lease lease) {
+        String conditions = readiness.conditions().stream()
+                .map(condition -> condition.type()
+                        + condition.node().map(node -> ":" + node).orElse(""))
+                .distinct()
+                .collect(Collectors.joining(" "));
+        if (!conditions.equals(current) || now.isBefore(currentSince)) {
+            current = conditions;
+            currentSince = now;
+            journaled = false;
+        }
+        if (journaled || now.isBefore(currentSince.plus(STABLE_FOR))) {
+            return;
+        }
+        if (!store.read(this::lastJournaled).equals(conditions)) {
+            store.change(change -> {
+                change.requireLease(lease);
+                return change.record(
+                        JournalEntry.of(EventType.READINESS_CHANGED, PrimaryJournal.SERVICE, message(readiness))
+                                .about(cluster)
+                                .with(Map.of(
+                                        "status",
+                                        readiness.status().name(),
+                                        "dataLoss",
+                                        readiness.dataLoss().name(),
+                                        CONDITIONS,
+                                        conditions)));
+            });
+        }
+        journaled = true;
+    }
+
+    private String lastJournaled(StateView view) {
+        JournalFilter all = JournalFilter.ALL;
+        JournalFilter filter = new JournalFilter(
+                Set.of(EventType.READINESS_CHANGED),
+                all.region(),
+                Optional.of(cluster),
+                all.node(),
+                all.actor(),
+                all.from(),
+                all.to());
+        return view.journal(filter, Optional.empty(), 1).stream()
+                .map(event -> String.valueOf(event.entry().evidence().get(CONDITIONS)))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String message(FailoverReadiness readiness) {
+        return "Failover readiness is " + readiness.status() + ". " + readiness.summary()
+                + readiness.conditions().stream()
+                        .map(condition -> " " + condition.type() + ": " + condition.reason() + ".")
+                        .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,11 @@
+package dev.holdfast.gateway.forwarding;
+
+import dev.holdfast.gateway.retry.TryFailure;
+import java.util.Optional;
+
+/**
+ * The end of an attempt's wait for response headers.
+ *
+ * @param failure empty if the response can be forwarded to the client
+ */
+record AttemptResult(Try attempt, Optional<TryFailure> failure) {}

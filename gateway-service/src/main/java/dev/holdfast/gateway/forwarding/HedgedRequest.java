@@ -1,0 +1,209 @@
+package dev.holdfast.gateway.forwarding;
+
+import dev.holdfast.gateway.retry.RetryRules;
+import dev.holdfast.gateway.retry.TryFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
+
+/**
+ * Runs the concurrent attempts of one safe request, and selects the result.
+ *
+ * <p>Another attempt starts only when the node of the newest one has failed a {@linkplain NodeProbes probe}. Earlier
+ * attempts keep running. The first response below 400 wins. An error response may be caused by the duplicate itself, for
+ * example a consumed one-time token, so it is held until the other attempts end, at most for the time that health checks
+ * need to detect a failure. Thread-safe; callbacks are never invoked under the lock.
+ */
+final class HedgedRequest {
+
+    /** Starts attempts on behalf of a hedged request. */
+    interface Attempts {
+
+        /** Sends the attempt and emits its result. */
+        Mono<AttemptResult> send(ForwardedRequest request, Try attempt);
+
+        /** Selects another node; empty if the rules, the retry budget or the available nodes do not allow it. */
+        Mono<Try> beginHedge(ForwardedRequest request);
+    }
+
+    private record InFlight(Try attempt, Disposable.Swap subscription) {}
+
+    private final ForwardedRequest request;
+
+    private final Attempts attempts;
+
+    private final NodeProbes probes;
+
+    private final TryOutcomes outcomes;
+
+    private final LongSupplier nanoClock;
+
+    private final MonoSink<AttemptResult> sink;
+
+    private final Disposable.Swap timer = Disposables.swap();
+
+    /** Oldest first. */
+    private final List<InFlight> inFlight = new ArrayList<>(2);
+
+    private @Nullable AttemptResult held;
+
+    private boolean done;
+
+    HedgedRequest(
+            ForwardedRequest request,
+            Attempts attempts,
+            NodeProbes probes,
+            TryOutcomes outcomes,
+            LongSupplier nanoClock,
+            MonoSink<AttemptResult> sink) {
+        this.request = request;
+        this.attempts = attempts;
+        this.probes = probes;
+        this.outcomes = outcomes;
+        this.nanoClock = nanoClock;
+        this.sink = sink;
+    }
+
+    void start(Try first) {
+        sink.onDispose(this::cancel);
+        send(first);
+    }
+
+    private void send(Try attempt) {
+        InFlight started = new InFlight(attempt, Disposables.swap());
+        boolean needed;
+        synchronized (this) {
+            needed = !done && inFlight.add(started);
+        }
+        if (needed) {
+            checkAfter(request.hedgeDelay());
+            started.subscription()
+                    .update(attempts.send(request, attempt)
+                            .subscribe(result -> completed(started, result), sink::error));
+        } else {
+            attempt.abandon();
+        }
+    }
+
+    /** The timer runs on the client's event loop, so an overloaded gateway reads pending responses before it fires. */
+    private synchronized void checkAfter(Duration delay) {
+        if (held == null) {
+            timer.update(request.schedule(this::check, delay));
+        }
+    }
+
+    private void check() {
+        Try newest = newest();
+        if (newest == null) {
+            return;
+        }
+        long begunAt = newest.begunAt();
+        long lastResponse = newest.nodeRecord().lastAnswerSince(begunAt);
+        long left = RetryRules.silentFrom(
+                        begunAt, lastResponse, request.hedgeDelay().toNanos())
+                - nanoClock.getAsLong();
+        if (left > 0) {
+            checkAfter(Duration.ofNanos(left));
+            return;
+        }
+        var _ = probes.isResponsive(request, newest)
+                .filter(responsive -> !responsive
+                        && newest.equals(newest())
+                        && !newest.nodeRecord().hasAnsweredSince(lastResponse + 1))
+                .flatMap(unresponsive -> attempts.beginHedge(request))
+                .switchIfEmpty(Mono.fromRunnable(() -> checkAfter(NodeProbes.RESULT_LIFETIME)))
+                .subscribe(this::send, sink::error);
+    }
+
+    /** Returns null if no further attempt is needed. */
+    private synchronized @Nullable Try newest() {
+        return done || held != null ? null : inFlight.getLast().attempt();
+    }
+
+    private void completed(InFlight ended, AttemptResult result) {
+        AttemptResult winner;
+        boolean holding = false;
+        synchronized (this) {
+            if (!inFlight.remove(ended) || done) {
+                winner = null;
+            } else if (result.failure().isEmpty() && !result.attempt().status().isError()) {
+                winner = result;
+            } else if (inFlight.isEmpty()) {
+                winner = held == null ? result : held;
+            } else {
+                winner = null;
+                holding = held == null && result.failure().isEmpty();
+                if (holding) {
+                    held = result;
+                    timer.update(request.schedule(
+                            () -> finish(result),
+                            request.cluster().settings().check().detection()));
+                }
+            }
+            done |= winner != null;
+        }
+        if (!holding && !result.equals(winner)) {
+            result.failure().ifPresent(failure -> outcomes.failed(request, result.attempt(), failure));
+            result.attempt().abandon();
+        }
+        if (winner != null) {
+            emit(winner);
+        }
+    }
+
+    private void finish(AttemptResult heldResult) {
+        synchronized (this) {
+            if (done) {
+                return;
+            }
+            done = true;
+        }
+        emit(heldResult);
+    }
+
+    private void emit(AttemptResult winner) {
+        List<InFlight> losers;
+        synchronized (this) {
+            losers = List.copyOf(inFlight);
+            if (winner.equals(held)) {
+                held = null;
+            }
+        }
+        for (InFlight loser : losers) {
+            // Only the nodes of earlier attempts have failed a probe.
+            if (loser.attempt().begunAt() - winner.attempt().begunAt() < 0) {
+                outcomes.failed(request, loser.attempt(), TryFailure.SLOW);
+            }
+        }
+        if (winner.failure().isEmpty()) {
+            // Before the result is emitted, so that a client that disconnects now releases this attempt.
+            request.isAnsweredBy(winner.attempt());
+        }
+        sink.success(winner);
+    }
+
+    /** Releases every attempt except the winner. */
+    private void cancel() {
+        List<InFlight> losers;
+        AttemptResult unused;
+        synchronized (this) {
+            done = true;
+            losers = List.copyOf(inFlight);
+            unused = held;
+        }
+        timer.dispose();
+        for (InFlight loser : losers) {
+            loser.subscription().dispose();
+            loser.attempt().abandon();
+        }
+        if (unused != null) {
+            unused.attempt().abandon();
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.holdfast.gateway.forwarding;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.holdfast.gateway.activity.NodeRecord;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.net.NoRouteToHostException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import reactor.core.publisher.Mono;
+
+/**
+ * Distinguishes a slow request from an unresponsive node by sending the node a second, trivial request.
+ *
+ * <p>The probe is {@code OPTIONS} on the path of the cluster's health check. Any response counts, whatever its status. A
+ * refused or reset connection also shows that the host is running; the node may be finishing requests before it stops.
+ * Concurrent callers share one probe per node. Thread-safe.
+ */
+final class NodeProbes {
+
+    /** Lets operators filter probes out of access logs. */
+    static final String USER_AGENT = "holdfast-probe";
+
+    /** Longer than ordinary garbage collection and scheduling pauses. */
+    private static final Duration MIN_TIMEOUT = Duration.ofMillis(250);
+
+    /** A new TLS connection takes up to this many round trips to its first response. */
+    private static final int ROUND_TRIPS = 4;
+
+    /** Limits the probe rate: a result is reused for this long. */
+    static final Duration RESULT_LIFETIME = Duration.ofMillis(100);
+
+    private final ProtocolClients clients;
+
+    private final LongSupplier nanoClock;
+
+    private final Map<NodeRecord, Probe> latest = Caffeine.newBuilder()
+            .weakKeys()
+            .executor(Runnable::run)
+            .<NodeRecord, Probe>build()
+            .asMap();
+
+    NodeProbes(ProtocolClients clients, LongSupplier nanoClock) {
+        this.clients = clients;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Emits whether the node of {@code attempt} responds. Never fails, and completes within the probe timeout. */
+    Mono<Boolean> isResponsive(ForwardedRequest request, Try attempt) {
+        return latest.compute(
+                        attempt.nodeRecord(),
+                        (node, last) -> last == null || last.isExpired() ? new Probe(send(request, attempt)) : last)
+                .result;
+    }
+
+    private Mono<Boolean> send(ForwardedRequest request, Try attempt) {
+        NodeRecord node = attempt.nodeRecord();
+        return clients.of(request.cluster().settings())
+                // The pool may be exhausted by the requests that are waiting.
+                .onNewOnes()
+                .headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
+                .options()
+                .uri(attempt.origin() + request.cluster().settings().check().path())
+                .response()
+                .doOnNext(response -> node.answered(nanoClock.getAsLong()))
+                .thenReturn(true)
+                .onErrorResume(
+                        e -> Mono.just(!(e instanceof ConnectTimeoutException || e instanceof NoRouteToHostException)))
+                .timeout(request.delay(timeout(request)), Mono.just(false));
+    }
+
+    /** Grows with the cluster's usual latency, up to the timeout of its health check. */
+    private static Duration timeout(ForwardedRequest request) {
+        Duration scaled = request.hedgeDelay().multipliedBy(ROUND_TRIPS);
+        Duration check = request.cluster().settings().check().timeout();
+        return Collections.max(List.of(MIN_TIMEOUT, Collections.min(List.of(scaled, check))));
+    }
+
+    private final class Probe {
+
+        private final Mono<Boolean> result;
+
+        private volatile long expiresAt;
+
+        private volatile boolean completed;
+
+        Probe(Mono<Boolean> sent) {
+            result = sent.doOnNext(responsive -> {
+                        expiresAt = nanoClock.getAsLong() + RESULT_LIFETIME.toNanos();
+                        completed = true;
+                    })
+                    .cache();
+        }
+
+        boolean isExpired() {
+            return completed && nanoClock.getAsLong() - expiresAt > 0;
+        }
+    }
+}

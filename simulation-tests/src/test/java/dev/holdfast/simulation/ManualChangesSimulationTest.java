@@ -1,0 +1,98 @@
+package dev.holdfast.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.failover.promotion.Rules;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.Drift;
+import dev.holdfast.model.replication.FailoverPolicy.Durability;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Changes that void the assumptions of quorum fencing, at random times and with random durations. The invariants permit the
+ * loss of an acknowledged write only if the failover reports a possible loss.
+ */
+class ManualChangesSimulationTest {
+
+    private static final int SEEDS = 100;
+
+    private static final Options QUORUM =
+            new Options(Rules.SOUND, Options.Check.EPOCH_AND_STEP, Optional.of(Durability.QUORUM), false);
+
+    /** The agent's audit interval, in milliseconds. A primary that is lost sooner takes the evidence with it. */
+    private static final int DETECTION = 1000;
+
+    /** @param foreignReceiver whether a foreign WAL receiver confirms the writes; otherwise a setting has drifted */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void neverReportsZeroLossAfterLosingAcknowledgedWrites(boolean foreignReceiver) {
+        int lossy = 0;
+        int restored = 0;
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            World world = run(seed, started -> weakenAndLosePrimary(started, foreignReceiver));
+            lossy += world.invariants.lostWrites > 0 ? 1 : 0;
+            restored += world.store.count(EventType.LOSS_DETERMINED) == 0 ? 1 : 0;
+        }
+        assertThat(lossy).as("seeds that lost writes").isPositive();
+        assertThat(restored)
+                .as("seeds in which durability was restored in time")
+                .isPositive();
+    }
+
+    private static void weakenAndLosePrimary(World world, boolean foreignReceiver) {
+        SimulatedNode primary = world.nodes.getFirst();
+        world.invariants.claimVoided = true;
+        primary.commitsDoNotWait = !foreignReceiver;
+        primary.impersonated = foreignReceiver ? world.nodes.get(1).id : null;
+        for (SimulatedNode standby : world.nodes.subList(1, world.nodes.size())) {
+            world.network.cut(primary.name, standby.name);
+            world.schedule.after(
+                    world.random.nextInt(4 * DETECTION), () -> world.network.mend(primary.name, standby.name));
+        }
+        world.runUntil(world.now() + DETECTION);
+        primary.drift = List.of(new Drift(Instant.EPOCH, "weakened", true, true));
+        world.schedule.after(world.random.nextInt(DETECTION), () -> {
+            primary.commitsDoNotWait = false;
+            primary.impersonated = null;
+            primary.drift = List.of(new Drift(Instant.EPOCH, "weakened", true, false));
+        });
+        world.runUntil(() -> world.store.count(EventType.DRIFT_DETECTED) > 0);
+        world.runUntil(world.now() + world.random.nextInt(3 * DETECTION));
+        primary.crashMachine();
+        world.runUntil(() -> world.invariants.failovers > 0);
+        primary.boot();
+    }
+
+    @Test
+    void replacesRolledBackPrimaryWhateverTheBootOrder() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            World world = run(seed, started -> {
+                started.runUntil(started.now() + 2000);
+                started.nodes.forEach(SimulatedNode::crashMachine);
+                started.invariants.claimVoided = true;
+                started.nodes.getFirst().rollBack(10 + started.random.nextInt(30));
+                started.nodes.forEach(node -> started.schedule.after(started.random.nextInt(5000), node::boot));
+            });
+            assertThat(world.invariants.lostWrites).as("seed %d", seed).isZero();
+            assertThat(world.invariants.failovers).as("seed %d", seed).isPositive();
+        }
+    }
+
+    private static World run(long seed, Consumer<World> scenario) {
+        World world = new World(seed, QUORUM, true);
+        try {
+            world.runUntilWell();
+            scenario.accept(world);
+            world.runUntilWell();
+            return world;
+        } catch (RuntimeException e) {
+            throw new AssertionError("seed " + seed + ": " + e + "\n" + world.story.text(), e);
+        }
+    }
+}
