@@ -3,10 +3,14 @@ package dev.holdfast.gateway;
 import dev.holdfast.gateway.control.ControlPlane;
 import dev.holdfast.gateway.forwarding.DataPlane;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
@@ -63,6 +67,19 @@ public final class GatewayServiceApplication {
                 .web(WebApplicationType.REACTIVE)
                 .registerShutdownHook(false)
                 .properties("spring.config.name=" + configurationName)
+                .properties(loggingProperties(shared.getEnvironment()))
                 .run(args);
+    }
+
+    /**
+     * Spring Cloud Context (5.0) resets logging for each application that starts, before a child has its parent's
+     * properties. Each plane therefore needs the logging configuration again.
+     */
+    private static Map<String, Object> loggingProperties(Environment environment) {
+        Map<String, Object> properties = new HashMap<>();
+        Binder.get(environment)
+                .bind("logging", Bindable.mapOf(String.class, String.class))
+                .ifBound(logging -> logging.forEach((name, value) -> properties.put("logging." + name, value)));
+        return properties;
     }
 }

@@ -32,7 +32,9 @@ class StartIT {
     @ExtendWith(OutputCaptureExtension.class)
     void meetsFailuresBeforeItHasUsersAndCountsNoneOfThem(@TempDir Path folder, CapturedOutput output) {
         try (TestGateway gateway = TestGateway.start(folder, "--holdfast.gateway.rehearsal=2s")) {
-            assertThat(output).containsPattern("[1-9]\\d* requests were sent to nodes that fail");
+            assertThat(output)
+                    .containsPattern("[1-9]\\d* requests were sent to nodes that fail")
+                    .doesNotContain("PrematureCloseException");
             assertThat(gateway.process().shared().getBean(MeterRegistry.class).getMeters())
                     .noneMatch(meter -> "rehearsal".equals(meter.getId().getTag("cluster")));
         }
