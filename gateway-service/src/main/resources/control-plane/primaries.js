@@ -9,6 +9,7 @@ const FAILOVERS_READ = 100;
 /** Agents are asked before an answer is given, each for two seconds at most. */
 const ANSWER_LIMIT_MS = 15000;
 const FAILOVERS_RETRY_MS = 5000;
+const READINESS_INTERVAL_MS = 5000;
 
 // What can be done ----------------------------------------------------------------------------------------------------
 
@@ -108,7 +109,7 @@ function newPrimary() {
   const actions = element("div", "actions");
   const past = element("div", "past");
   past.append(element("h4", "", "Newest failovers"), element("ol", "failovers"));
-  section.append(who, element("p", "soft holders"), element("div", "matters"), actions, past);
+  section.append(who, element("p", "soft holders"), element("p", "soft readiness"), element("div", "matters"), actions, past);
   return section;
 }
 
@@ -134,7 +135,10 @@ function renderPrimary(section, cluster) {
   const promise = ["STEADY", "BLOCKED"].includes(primary.phase) ? "" : ": " + primary.promise;
   setText(section.querySelector(".text"), primary.primary + " is primary in epoch " + primary.epoch + promise);
   setText(section.querySelector(".holders"), holders(primary));
-  reconcile(section.querySelector(".matters"), matters(primary), (matter) => matter.id, newMatter, renderMatter);
+  const current = currentReadiness(cluster);
+  setText(section.querySelector(".readiness"), current ? current.summary : "");
+  const notices = matters(primary).concat(current ? readinessNotices(current) : []);
+  reconcile(section.querySelector(".matters"), notices, (matter) => matter.id, newMatter, renderMatter);
   reconcile(
     section.querySelector(".actions"),
     actionsFor(primary),
@@ -226,6 +230,61 @@ function renderMatter(line, matter) {
   line.classList.toggle("info", matter.tone === "info");
   setText(line.querySelector(".text"), matter.text);
   setText(line.querySelector(".more"), matter.more ? " " + matter.more : "");
+}
+
+// Failover readiness --------------------------------------------------------------------------------------------------
+
+/** `byCluster` holds the last response for each cluster, with the epoch in which it was requested. */
+const readiness = { byCluster: new Map(), polling: false };
+
+/** Conditions that `matters` already shows. */
+const SHOWN_ELSEWHERE = ["PAUSED", "DURABILITY_WEAKENED"];
+
+/** Returns null during a failover, when the phase says more, and for a response about a former primary. */
+function currentReadiness({ id, primary }) {
+  const last = readiness.byCluster.get(id);
+  return last && last.epoch === primary.epoch && primary.phase === "STEADY" ? last.body : null;
+}
+
+function readinessNotices({ conditions }) {
+  return conditions
+    .filter(({ type }) => !SHOWN_ELSEWHERE.includes(type))
+    .map(({ type, node, blocking, reason, remedy }) => ({
+      id: type + "/" + (node || ""),
+      tone: blocking ? "bad" : "",
+      text: reason + ".",
+      more: remedy,
+    }));
+}
+
+/** Polls the PostgreSQL clusters one at a time until the user signs out. */
+async function pollReadiness() {
+  if (readiness.polling) {
+    return;
+  }
+  readiness.polling = true;
+  while (session.status) {
+    for (const cluster of session.status.clusters.filter(({ primary }) => primary && primary.claimed)) {
+      await readReadiness(cluster);
+    }
+    renderAgain();
+    await new Promise((resolve) => setTimeout(resolve, READINESS_INTERVAL_MS));
+  }
+  readiness.byCluster.clear();
+  readiness.polling = false;
+}
+
+async function readReadiness({ id, primary }) {
+  try {
+    const response = await ask("GET", "/api/v1/clusters/" + encodeURIComponent(id) + "/readiness", session.token);
+    if (!response.ok) {
+      throw new Error("status " + response.status);
+    }
+    readiness.byCluster.set(id, { epoch: primary.epoch, body: response.body });
+  } catch (failure) {
+    console.info("Could not read the failover readiness of " + id + ":", failure.message);
+    readiness.byCluster.delete(id);
+  }
 }
 
 // Spares --------------------------------------------------------------------------------------------------------------

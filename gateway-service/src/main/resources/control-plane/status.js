@@ -150,6 +150,7 @@ function render(status) {
   wantMoves(status.regions);
   renderNotices();
   wantFailovers(status.clusters);
+  pollReadiness();
   setText(byId("table-note"), "Seen by this gateway, routing by revision " + status.tableRevision + ".");
 }
 

@@ -28,6 +28,8 @@ class PrimariesPageIT {
 
     private static final String SWITCHOVER = "/api/v1/clusters/orders/switchover";
 
+    private static final String READINESS = "/api/v1/clusters/orders/readiness";
+
     private static @Nullable Chromium chromium;
 
     private final PretendedControlPort control = new PretendedControlPort(status(3, STEADY, ""));
@@ -66,6 +68,8 @@ class PrimariesPageIT {
                 {"items": [{"id": "orders-3", "cluster": "orders", "state": "COMPLETED", "kind": "AUTOMATIC_FAILOVER",
                   "former": "pg-2", "primary": "pg-1", "startedAt": "2026-01-01T10:00:00Z", "outage": "PT2.345678S",
                   "loss": "no acknowledged write"}]}""");
+        control.answer(READINESS, 200, """
+                {"summary": "If pg-1 failed now, pg-2 would be promoted.", "conditions": []}""");
         page.navigate(control.address() + "#token=some-token");
     }
 
@@ -114,6 +118,20 @@ class PrimariesPageIT {
         assertThat(cluster()).containsText("Every acknowledged write is also on at least 1 of pg-2, pg-3.");
         assertThat(cluster()).containsText("Automatic failover from pg-2 to pg-1");
         assertThat(cluster()).containsText("no writes for 2.3 s · lost: no acknowledged write");
+        assertThat(complaints).isEmpty();
+    }
+
+    @Test
+    void showsFailoverReadinessAsItChanges() {
+        assertThat(cluster()).containsText("If pg-1 failed now, pg-2 would be promoted.");
+
+        control.answer(READINESS, 200, """
+                {"summary": "If pg-1 failed now, writes would not resume automatically.", "conditions": [
+                  {"type": "TOO_FEW_STANDBYS", "blocking": true, "reason": "pg-3 is unreachable",
+                   "remedy": "Restore a standby."}]}""");
+
+        cluster().getByText("pg-3 is unreachable. Restore a standby.").waitFor();
+        assertThat(cluster()).containsText("writes would not resume automatically");
         assertThat(complaints).isEmpty();
     }
 
