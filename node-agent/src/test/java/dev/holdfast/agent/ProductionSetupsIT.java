@@ -1,6 +1,7 @@
 package dev.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.agent.OrderAction;
 import dev.holdfast.api.agent.OrderAnswer;
@@ -317,6 +318,25 @@ class ProductionSetupsIT {
             primary.obey(1, 2, new OrderAction.Fence(OrderAction.FenceMode.IMMEDIATE));
         } finally {
             shell("umount --lazy volume");
+        }
+    }
+
+    @Test
+    void refusesToCloneOntoMountPointBeforeCopying() throws Exception {
+        PostgresForAgents.requireRoot();
+        Path programs = PostgresForAgents.programs();
+        shell("mkdir mounted; mount -t tmpfs -o mode=700 tmpfs mounted");
+        try {
+            AgentUnderTest primary = agent("db-1", programs).start();
+            AgentUnderTest standby = agent("db-2", programs, "data-directory=" + folder.resolve("mounted"))
+                    .start();
+            primary.obey(1, 1, new OrderAction.Create());
+
+            assertThatThrownBy(() -> standby.obey(1, 1, primary.followed()))
+                    .hasMessageContaining("because it is a mount point");
+            assertThat(folder.resolve("mounted.new")).doesNotExist();
+        } finally {
+            shell("umount --lazy mounted");
         }
     }
 }

@@ -13,6 +13,9 @@ import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -181,7 +184,7 @@ public record AgentSettings(
     EngineSettings engine() {
         return new EngineSettings(
                 node,
-                postgres.dataDirectory().toAbsolutePath().normalize(),
+                linkTarget(postgres.dataDirectory().toAbsolutePath().normalize()),
                 postgres.configurationDirectory().map(Path::of).map(Path::toAbsolutePath),
                 postgres.programs().map(Path::of),
                 postgres.runAs(),
@@ -209,5 +212,22 @@ public record AgentSettings(
 
     GuardTimings timings() {
         return new GuardTimings(interval, repairPause, isolationTimeout, confirmationTimeout);
+    }
+
+    /**
+     * Follows a data directory that is a symbolic link, so that a clone replaces the target and stays on its file system.
+     * The target may be missing, after a crash between the two renames of a replacement.
+     */
+    private static Path linkTarget(Path directory) {
+        if (!Files.isSymbolicLink(directory)) {
+            return directory;
+        }
+        try {
+            return Files.exists(directory)
+                    ? directory.toRealPath()
+                    : directory.resolveSibling(Files.readSymbolicLink(directory));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot resolve holdfast.agent.postgres.data-directory " + directory, e);
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.agent.postgres;
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +33,9 @@ final class Replacement {
     /** File systems on which {@code cp --reflink} may work. */
     private static final Set<String> SHARING = Set.of("bcachefs", "btrfs", "xfs", "zfs");
 
+    /** One mount per line, with the mount point as the second field; see fstab(5). */
+    private static final Path MOUNTS = Path.of("/proc/self/mounts");
+
     private static final long MEGABYTE = 1L << 20;
 
     /** Of names with the time. */
@@ -49,11 +53,16 @@ final class Replacement {
     }
 
     /**
-     * Refuses to begin a copy for which there certainly is no room.
+     * Checks, before anything is copied, that a copy fits on the disk and can be renamed to the data directory.
      *
-     * @param bytes that the copy takes at least
+     * @param bytes the minimum size of the copy
      */
     void requireRoom(long bytes) throws PostgresException {
+        if (isMountPoint()) {
+            throw new PostgresException("Cannot replace " + data + " with a new copy, because it is a mount point."
+                    + " Move the data into a subdirectory, and set postgres.data-directory to that");
+        }
+
         long free;
         try {
             free = Files.getFileStore(folder()).getUsableSpace();
@@ -65,6 +74,18 @@ final class Replacement {
             throw new PostgresException("a copy takes more than " + bytes / MEGABYTE + " MB, and only "
                     + free / MEGABYTE + " MB are free in " + folder()
                     + (kept.isEmpty() ? "" : "; replaced data that you may delete are in " + kept));
+        }
+    }
+
+    private boolean isMountPoint() throws PostgresException {
+        if (Files.notExists(MOUNTS) || Files.notExists(data)) {
+            return false;
+        }
+        try {
+            String field = " " + data.toRealPath().toString().replace(" ", "\\040") + " ";
+            return new String(Files.readAllBytes(MOUNTS), StandardCharsets.UTF_8).contains(field);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot look up " + data + " in " + MOUNTS + ": " + e.getMessage(), e);
         }
     }
 

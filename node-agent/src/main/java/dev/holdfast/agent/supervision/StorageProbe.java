@@ -51,6 +51,10 @@ public final class StorageProbe {
 
     private volatile Duration withoutProgress = Duration.ZERO;
 
+    /** How old the last progress may have been when a check noticed it. */
+    private volatile Duration progressAge = Duration.ZERO;
+
+
     /**
      * @param flushed the server's flush LSN; empty if it is not known
      * @param executor runs at most one write at a time, which may block indefinitely
@@ -75,7 +79,13 @@ public final class StorageProbe {
         lastFlushed = position.or(() -> lastFlushed);
 
         boolean wasStalled = stalledFor().isPresent();
-        withoutProgress = succeeded.getAndSet(false) || advanced ? Duration.ZERO : withoutProgress.plusNanos(step);
+        if (succeeded.getAndSet(false) || advanced) {
+            withoutProgress = Duration.ZERO;
+            progressAge = Duration.ofNanos(step);
+        } else {
+            withoutProgress = withoutProgress.plusNanos(step);
+        }
+
         if (wasStalled != stalledFor().isPresent()) {
             log.warn(
                     wasStalled
@@ -98,8 +108,8 @@ public final class StorageProbe {
         }
     }
 
-    /** Returns how long storage has made no progress; empty if that is less than the timeout. */
+    /** Returns the time since storage was last known to work; empty until it has made no progress for the whole timeout. */
     public Optional<Duration> stalledFor() {
-        return Optional.of(withoutProgress).filter(time -> time.compareTo(timeout) >= 0);
+        return Optional.of(withoutProgress).filter(time -> time.compareTo(timeout) >= 0).map(progressAge::plus);
     }
 }

@@ -44,7 +44,7 @@ class StorageProbeTest {
         pass(10, () -> {});
         assertThat(probe.stalledFor()).isEmpty();
         pass(1, () -> {});
-        assertThat(probe.stalledFor()).contains(TIMEOUT);
+        assertThat(probe.stalledFor()).contains(TIMEOUT.plusSeconds(1));
         assertThat(writes).hasSize(1);
         pass(2, () -> writes.remove().run());
         assertThat(probe.stalledFor()).isEmpty();
