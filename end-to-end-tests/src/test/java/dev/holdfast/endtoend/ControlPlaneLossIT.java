@@ -18,8 +18,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 class ControlPlaneLossIT {
 
-    /** For a service to be started again and to have caught up. */
-    private static final Duration RETURN_LIMIT = Duration.ofMinutes(2);
+    /** Timeout for all five control services to restart at once. Each needs about 30 s of two loaded cores. */
+    private static final Duration RETURN_LIMIT = Duration.ofMinutes(5);
+
+    /** Requests per second. Five JVMs that start at once leave the gateway a fraction of a core on a small machine. */
+    private static final int RATE_DURING_RESTART = 50;
 
     private final RunningQuickstart quickstart;
     private final ControlApi control;
@@ -46,7 +49,8 @@ class ControlPlaneLossIT {
 
     @Test
     void aNodeThatDiesWhileAllControlServicesAreDownIsEjected() throws Exception {
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(1))) {
+        try (OpenLoopLoad load =
+                OpenLoopLoad.start(quickstart.gateway(), RATE_DURING_RESTART).runFor(Duration.ofSeconds(1))) {
             Map<String, Long> before = new HashMap<>();
             for (String service : ControlServices.NAMES) {
                 before.put(service, quickstart.pid(service).orElseThrow());

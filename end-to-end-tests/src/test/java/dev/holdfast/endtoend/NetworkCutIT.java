@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /** Observers whose network is cut, not their process: they run on, and their packets get lost without an answer. */
 @Tag("system")
@@ -41,14 +42,14 @@ class NetworkCutIT {
             suite.network(3).cut();
             load.runFor(Duration.ofSeconds(20));
             awaitVoting(List.of("health-1", "health-2"));
-            assertThat(control.eventsAfter(before, TRANSITIONS)).isEmpty();
+            assertThat(sampleEvents(before, TRANSITIONS)).isEmpty();
             suite.network(3).join();
             awaitVoting(List.of("health-1", "health-2", "health-3"));
             load.runFor(Duration.ofSeconds(5));
             LoadReport report = load.stop();
             System.out.println("one observer cut off and joined again: " + report);
             assertThat(report.errors()).isEmpty();
-            assertThat(control.eventsAfter(before, TRANSITIONS)).isEmpty();
+            assertThat(sampleEvents(before, TRANSITIONS)).isEmpty();
         }
     }
 
@@ -81,8 +82,16 @@ class NetworkCutIT {
             System.out.println("two observers cut off and joined again: " + report);
             assertThat(report.errors()).isEmpty();
             assertThat(report.answers().keySet()).containsExactlyElementsOf(SpreadSuite.NODES);
-            assertThat(control.eventsAfter(before, "NODE_BECAME_UNHEALTHY")).isEmpty();
+            assertThat(sampleEvents(before, "NODE_BECAME_UNHEALTHY")).isEmpty();
         }
+    }
+
+    /** Ignores the stopped nodes that other test classes leave in the shared installation. */
+    private List<JsonNode> sampleEvents(long after, String type) throws IOException, InterruptedException {
+        return control.eventsAfter(after, type).stream()
+                .filter(event ->
+                        SpreadSuite.NODES.contains(event.required("node").asString()))
+                .toList();
     }
 
     private void awaitAll(String status, List<String> nodes) {

@@ -32,6 +32,8 @@ class RegionalDeploymentIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
+    private static final Duration WARM_UP_TIMEOUT = Duration.ofMinutes(5);
+
     private static final String BLUE_GREEN = """
             {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "%s",
                           "steps": [{"share": 0, "hold": "1s"}, {"share": 100, "hold": "0s"}]}}""";
@@ -48,9 +50,15 @@ class RegionalDeploymentIT {
                 folder.resolve("data"), RunningQuickstart.freePorts(), "--regions", "2", "--no-database");
         control = quickstart.control();
         deployments = new DeploymentControl(control);
-        // Gateways compile as they go, and here three of them do.
-        for (int request = 0; request < 5_000; request++) {
-            Http.get(quickstart.gateway());
+        await("the gateways keep up with the load").atMost(WARM_UP_TIMEOUT).until(this::keepsUpWithLoad);
+    }
+
+    /** Three gateways that are still compiling overload a small machine. A load also speeds up their compilation. */
+    private boolean keepsUpWithLoad() throws InterruptedException {
+        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(5))) {
+            LoadReport report = load.stop();
+            System.out.println("warm-up: " + report.percentile(99).toMillis() + " ms at p99");
+            return report.percentile(99).toMillis() < 250;
         }
     }
 

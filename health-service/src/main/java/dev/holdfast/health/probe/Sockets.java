@@ -35,9 +35,13 @@ final class Sockets {
     private final TlsClients<TcpClient> secure;
 
     Sockets(LoopResources loops) {
-        plain = TcpClient.newConnection()
-                .runOn(loops, NATIVE)
-                .resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
+        this(loops, TcpClient.newConnection().resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)));
+    }
+
+    /** @param client supplies the name resolver */
+    Sockets(LoopResources loops, TcpClient client) {
+        plain = client.runOn(loops, NATIVE);
+
         secure = new TlsClients<>(plain.runOn(shared(loops), NATIVE)::secure, TcpSslContextSpec::forClient);
     }
 

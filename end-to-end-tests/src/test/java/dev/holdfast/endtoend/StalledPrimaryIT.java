@@ -1,0 +1,129 @@
+package dev.holdfast.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A primary that stops committing without closing its connections is replaced, and the report gives the full outage. */
+@Tag("system")
+@ExtendWith(DefaultQuickstart.class)
+class StalledPrimaryIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final RunningQuickstart quickstart;
+    private final DatabaseControl database;
+
+    StalledPrimaryIT(RunningQuickstart quickstart) {
+        this.quickstart = quickstart;
+        this.database = quickstart.databaseControl();
+    }
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    @BeforeEach
+    void awaitHealthyCluster() throws Exception {
+        database.awaitWhole(TIMEOUT);
+        database.acknowledgeFailovers();
+    }
+
+    @RepeatedTest(3)
+    void replacesFrozenPrimary() throws Exception {
+        DatabaseNode primary = quickstart.databaseNode(database.primaryNode());
+        assertReplacedUnderLoad(primary::freeze, primary::thaw);
+    }
+
+    @Test
+    void replacesPrimaryWhoseFileSystemIsFrozen() throws Exception {
+        String node = database.primaryNode().equals("db-1") ? "db-2" : "db-1";
+        Path data = quickstart.databaseNode(node).data();
+        Shell shell = new Shell(Map.of("DATA", data.toString()));
+        shell.require(
+                "[ $(id -u) = 0 ] && [ -e /dev/loop-control ] && command -v mkfs.ext4 && command -v fsfreeze",
+                "Needs root, loop devices and: apt-get install e2fsprogs util-linux");
+        whileStopped(node, () -> shell.run("""
+                truncate -s 2G "$DATA.img"; mkfs.ext4 -q "$DATA.img"
+                mkdir "$DATA.volume"; mount -o loop "$DATA.img" "$DATA.volume"; rm "$DATA.img"
+                chown --reference "$DATA" "$DATA.volume"; mv "$DATA" "$DATA.volume/data"; ln -s data.volume/data "$DATA"
+                """));
+        try {
+            await().atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> quickstart
+                            .control()
+                            .post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + node + "\"}"));
+            await().atMost(TIMEOUT).until(database::primaryNode, node::equals);
+            database.awaitWhole(TIMEOUT);
+
+            Duration outage = assertReplacedUnderLoad(
+                    () -> shell.run("fsfreeze --freeze \"$DATA\""), () -> shell.run("fsfreeze --unfreeze \"$DATA\""));
+
+            assertThat(outage).isLessThan(Duration.ofSeconds(15));
+            assertThat(data).as("the link after the node rejoined").isSymbolicLink();
+        } finally {
+            whileStopped(node, () -> shell.run("""
+                    rm "$DATA"; mv "$DATA.volume/data" "$DATA"; umount "$DATA.volume"; rmdir "$DATA.volume"
+                    """));
+        }
+    }
+
+    private void whileStopped(String node, Step step) throws IOException, InterruptedException {
+        quickstart.takeDown(node);
+        await().atMost(TIMEOUT)
+                .until(() -> !Files.exists(quickstart.databaseNode(node).data().resolve("postmaster.pid")));
+        step.run();
+        quickstart.bringBack(node);
+        database.awaitWhole(TIMEOUT);
+    }
+
+    /** Returns the longest time for which no client had a write acknowledged. */
+    private Duration assertReplacedUnderLoad(Step stall, Step resume) throws Exception {
+        String former = database.primaryNode();
+        LedgerTraffic.Result result;
+        try (LedgerTraffic traffic = new LedgerTraffic(quickstart.database())) {
+            traffic.start();
+            awaitMoreRows(traffic);
+            stall.run();
+            try {
+                database.awaitReplaced(former, TIMEOUT);
+                awaitMoreRows(traffic);
+            } finally {
+                resume.run();
+            }
+            database.awaitWhole(TIMEOUT);
+            result = traffic.finish();
+        }
+        Duration reported = parse(database.newestReport().path("outage").asString());
+        System.out.println(result + "; reported outage: " + reported.toMillis() + " ms");
+        assertThat(result.lost()).isEmpty();
+        assertThat(result.splitBrain()).isEmpty();
+        // Clients also need time to reconnect, which Holdfast cannot observe.
+        assertThat(reported).isGreaterThan(result.longestSilence().minusMillis(250));
+        return result.longestSilence();
+    }
+
+    /** Parses a duration of the API: {@code 1200ms}, {@code 3s} or ISO 8601. */
+    private static Duration parse(String text) {
+        if (text.endsWith("ms")) {
+            return Duration.ofMillis(Long.parseLong(text.replace("ms", "")));
+        }
+        return Duration.parse(text.startsWith("PT") ? text : "PT" + text);
+    }
+
+    private static void awaitMoreRows(LedgerTraffic traffic) {
+        int before = traffic.acknowledgedRows();
+        await().atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() > before + 200);
+    }
+}
