@@ -45,7 +45,7 @@ public record GatewaySettings(
      * Connections to nodes.
      *
      * @param connectTimeout after which another node is tried; default 1 s
-     * @param maxConnections to one node; default 1000
+     * @param maxConnections to one node; each streaming response occupies one; default 10000
      * @param maxWaiting requests that may wait for a connection to one node; default 1000
      * @param maxWait for a connection when all are in use; default 1 s
      * @param maxIdle after which an unused connection is closed: before the nodes close it, or a request could be lost
@@ -53,7 +53,7 @@ public record GatewaySettings(
      */
     public record Upstream(
             @DefaultValue("1s") Duration connectTimeout,
-            @DefaultValue("1000") int maxConnections,
+            @DefaultValue("10000") int maxConnections,
             @DefaultValue("1000") int maxWaiting,
             @DefaultValue("1s") Duration maxWait,
             @DefaultValue("4s") Duration maxIdle) {

@@ -90,6 +90,9 @@ class HealthyApplicationIT {
             case "download" ->
                 response.header("Content-Length", "1000").sendHeaders().then().then(Mono.never());
             case "connection" -> response.sendString(Mono.just(request.remoteAddress() + ";"));
+            case "reset" -> TestNode.breaking(request);
+            case "upgrade" ->
+                response.status(426).header("Upgrade", "websocket").send();
             case "reject" -> response.status(401).keepAlive(false).sendString(Mono.just("no"));
             default ->
                 response.sendString(request.receive()
@@ -201,6 +204,23 @@ class HealthyApplicationIT {
             assertThat(gateway.get("/status/" + status).statusCode()).isEqualTo(status);
         }
         assertNoNodeIsEjected();
+    }
+
+    @Test
+    void ejectsNoNodeForPathThatClosesConnectionEverywhere() {
+        List<String> requests = IntStream.range(0, 40)
+                .mapToObj(i -> i % 2 == 0 ? "GET /reset" : "POST /reset body")
+                .toList();
+        assertThat(exchangeAll(gateway.process().dataPort(), HttpProtocol.HTTP11, requests)
+                        .block())
+                .extracting(Exchange::status)
+                .containsOnly(502);
+        assertNoNodeIsEjected();
+    }
+
+    @Test
+    void forwardsRequiredUpgrade() {
+        assertThat(gateway.get("/upgrade").headers().allValues("Upgrade")).containsExactly("websocket");
     }
 
     @Test

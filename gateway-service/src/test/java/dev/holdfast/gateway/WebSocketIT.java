@@ -131,6 +131,19 @@ class WebSocketIT {
     }
 
     @Test
+    void namesTheLimitWhenStreamsOccupyAllConnections() {
+        node.behave((request, response) -> response.sendHeaders().then().then(Mono.never()));
+        try (RawClient stream = new RawClient(gateway)) {
+            stream.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n").receivedHead();
+
+            var rejected = gateway.get("/");
+
+            assertThat(rejected.statusCode()).isEqualTo(503);
+            assertThat(rejected.body()).contains("upstream.max-connections");
+        }
+    }
+
+    @Test
     void passesARefusalOfTheNodeOn() {
         node.behave(TestNode.status(403));
         assertThat(statusOfHandshake()).isEqualTo(403);

@@ -4,7 +4,7 @@ package dev.holdfast.gateway.ejection;
 public enum Blame {
     /** Nothing listens at its address. */
     REFUSED,
-    /** It did not respond, or responded with 502, 503 or 504 to a request that another node then served. */
+    /** It did not respond, or failed a request that another node then served with a reset, 502, 503 or 504. */
     FAILED,
     /** It responded with any other 5xx, or with one that no other node improved on. */
     ERROR,

@@ -80,8 +80,8 @@ final class ForwardedRequest {
     /** The client's gRPC deadline, at most the stream idle timeout; zero if there is none. */
     private final Duration grpcTimeout;
 
-    /** Attempts that received 502, 503 or 504, and have not been recorded for ejection yet. */
-    private List<Try> errorResponses = List.of();
+    /** Failures that the request itself may have caused, and that have not been recorded for ejection yet. */
+    private List<TryOutcomes.Deferred> deferredFailures = List.of();
 
     private volatile Tried tried = Tried.NONE;
     private volatile @Nullable Try current;
@@ -163,15 +163,15 @@ final class ForwardedRequest {
         return own == null || own.isAwaited();
     }
 
-    synchronized void addErrorResponse(Try attempt) {
-        errorResponses =
-                Stream.concat(errorResponses.stream(), Stream.of(attempt)).toList();
+    synchronized void deferFailure(TryOutcomes.Deferred failure) {
+        deferredFailures =
+                Stream.concat(deferredFailures.stream(), Stream.of(failure)).toList();
     }
 
-    /** Removes and returns the attempts given to {@link #addErrorResponse}. */
-    synchronized List<Try> takeErrorResponses() {
-        List<Try> taken = errorResponses;
-        errorResponses = List.of();
+    /** Removes and returns the failures given to {@link #deferFailure}. */
+    synchronized List<TryOutcomes.Deferred> takeDeferredFailures() {
+        List<TryOutcomes.Deferred> taken = deferredFailures;
+        deferredFailures = List.of();
         return taken;
     }
 

@@ -31,6 +31,8 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.netty.channel.AbortedException;
+import reactor.netty.internal.shaded.reactor.pool.PoolAcquirePendingLimitException;
+import reactor.netty.internal.shaded.reactor.pool.PoolAcquireTimeoutException;
 
 /**
  * Sends a request to a node, and to another one when that fails and the rules allow it. Ends when the headers of the
@@ -246,6 +248,9 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
         if (error instanceof TooLongFrameException) {
             return TryFailure.OVERSIZED_HEAD;
         }
+        if (error instanceof PoolAcquireTimeoutException || error instanceof PoolAcquirePendingLimitException) {
+            return TryFailure.POOL_EXHAUSTED;
+        }
         if (!attempt.connected()) {
             return error instanceof IOException && !isClosedInPool(error) ? connectFailure(error) : TryFailure.NOT_SENT;
         }
@@ -314,6 +319,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
             case TIMED_OUT ->
                 new ProblemException(
                         ProblemCode.GATEWAY_TIMEOUT, "No node of cluster " + cluster + " answered in time.");
+            case POOL_EXHAUSTED -> RefusedException.noConnection(cluster);
             case OVERSIZED_HEAD ->
                 new ProblemException(
                         ProblemCode.BAD_GATEWAY,

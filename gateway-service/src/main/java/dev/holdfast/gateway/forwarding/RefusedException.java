@@ -60,6 +60,15 @@ final class RefusedException extends ProblemException {
                 SOON);
     }
 
+    static RefusedException noConnection(ClusterId cluster) {
+        return new RefusedException(
+                ProblemCode.CLUSTER_OVERLOADED,
+                "All connections to the nodes of cluster " + cluster
+                        + " are in use (holdfast.gateway.upstream.max-connections). Retry shortly.",
+                Reason.NODE_LIMIT,
+                SOON);
+    }
+
     Reason reason() {
         return reason;
     }

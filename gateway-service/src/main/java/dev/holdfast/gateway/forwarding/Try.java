@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -203,7 +204,10 @@ final class Try implements ResponseHandler.Listener {
         response.setStatusCode(status);
         HopByHop hopByHop = HopByHop.of(passed.head().responseHeaders().getAll(HttpHeaderNames.CONNECTION));
         for (Map.Entry<String, String> header : passed.head().responseHeaders()) {
-            if (!hopByHop.contains(header.getKey())) {
+            // A 426 response must name the required protocol (RFC 9110, section 15.5.22).
+            if (!hopByHop.contains(header.getKey())
+                    || (status == HttpStatus.UPGRADE_REQUIRED
+                            && HttpHeaderNames.UPGRADE.contentEqualsIgnoreCase(header.getKey()))) {
                 response.getHeaders().add(header.getKey(), header.getValue());
             }
         }

@@ -46,6 +46,9 @@ public final class TryOutcomes {
         this.nanoClock = nanoClock;
     }
 
+    /** A failure whose cause, the node or the request, is known only when the request ends. */
+    record Deferred(Try attempt, String kind) {}
+
     /** The node has sent response headers, and they tell of no gateway failure. */
     void succeeded(ForwardedRequest request, Try attempt) {
         long now = nanoClock.getAsLong();
@@ -57,8 +60,9 @@ public final class TryOutcomes {
             erred(request, attempt, waited, now);
             return;
         }
-        // This node served the request, so the error statuses of earlier attempts were specific to their nodes.
-        request.takeErrorResponses().forEach(earlier -> blame(request, earlier, Blame.FAILED, statusKind(earlier)));
+        // This node served the request, so the failures of earlier attempts were specific to their nodes.
+        request.takeDeferredFailures()
+                .forEach(earlier -> blame(request, earlier.attempt(), Blame.FAILED, earlier.kind()));
         attempt.nodeRecord().took(waited, now);
         request.forwarding().latency().answered(waited);
         if (isLate(request, waited)) {
@@ -100,7 +104,7 @@ public final class TryOutcomes {
     void failed(ForwardedRequest request, Try attempt, TryFailure failure) {
         boolean responsive =
                 failure.isSlowness() && attempt.nodeRecord().hasAnsweredSince(request.nodeAwaitedSince(attempt));
-        failed(request, attempt, failure, responsive);
+        failed(request, attempt, failure, responsive, false);
     }
 
     /**
@@ -109,10 +113,12 @@ public final class TryOutcomes {
      * @param responsive whether the node responded to a probe afterward
      */
     void timedOut(ForwardedRequest request, Try attempt, boolean responsive) {
-        failed(request, attempt, TryFailure.TIMED_OUT, responsive);
+        failed(request, attempt, TryFailure.TIMED_OUT, responsive, true);
     }
 
-    private void failed(ForwardedRequest request, Try attempt, TryFailure failure, boolean responsive) {
+    /** @param headersTimedOut false for a timeout within the body: an idle stream does not show that its node is slow */
+    private void failed(
+            ForwardedRequest request, Try attempt, TryFailure failure, boolean responsive, boolean headersTimedOut) {
         NodeRecord seen = attempt.nodeRecord();
         meters.tryFailed(request.cluster().id(), attempt.node().target().id(), failure.word());
         long now = nanoClock.getAsLong();
@@ -126,29 +132,29 @@ public final class TryOutcomes {
         seen.counts(waited, true);
         if (responsive) {
             seen.took(waited, now);
-            if (failure == TryFailure.TIMED_OUT || isLate(request, waited)) {
+            if (headersTimedOut || isLate(request, waited)) {
                 blame(request, attempt, Blame.LATE, LATE);
             }
             return;
         }
         // Otherwise a node that fails immediately would appear to be the fastest.
         seen.took(Math.max(waited, request.retries().slowResponseTime().toNanos()), now);
-        if (failure == TryFailure.FAILURE_STATUS) {
-            request.addErrorResponse(attempt);
+        String kind = failure == TryFailure.FAILURE_STATUS ? statusKind(attempt) : failure.word();
+        if (failure == TryFailure.FAILURE_STATUS || failure == TryFailure.RESET) {
+            request.deferFailure(new Deferred(attempt, kind));
         } else {
-            blame(request, attempt, failure == TryFailure.REFUSED ? Blame.REFUSED : Blame.FAILED, failure.word());
+            blame(request, attempt, failure == TryFailure.REFUSED ? Blame.REFUSED : Blame.FAILED, kind);
         }
-        hints.failed(
-                attempt.node().target().id(),
-                failure == TryFailure.FAILURE_STATUS ? statusKind(attempt) : failure.word());
+        hints.failed(attempt.node().target().id(), kind);
     }
 
     /**
-     * Records the 502, 503 and 504 responses of a request that no node served. The request may fail on every node, so they
+     * Records the resets and the 502, 503 and 504 responses of a request that no node served. The request may fail on every node, so they
      * count only toward the failure rate, which is compared between nodes.
      */
     void notRetried(ForwardedRequest request) {
-        request.takeErrorResponses().forEach(attempt -> blame(request, attempt, Blame.ERROR, statusKind(attempt)));
+        request.takeDeferredFailures()
+                .forEach(failure -> blame(request, failure.attempt(), Blame.ERROR, failure.kind()));
     }
 
     /** The user has left before the node answered. That says nothing of the node, unless it has taken longer than it usually does. */

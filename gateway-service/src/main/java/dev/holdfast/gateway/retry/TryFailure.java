@@ -7,10 +7,12 @@ public enum TryFailure {
     /** No connection came about in another way: no answer to the connect, no way there, unknown host, or no agreement on TLS. */
     NOT_CONNECTED("unreachable", true, true),
     /**
-     * The gateway had no connection to spare, or it was closed before the request began, or the node has refused it unseen, as it
+     * The connection was closed before the request began, or the node has refused it unseen, as it
      * does when it closes an HTTP/2 connection in good order. Says nothing of the node.
      */
     NOT_SENT("not-sent", true, false),
+    /** All of the gateway's connections to the node were in use. Says nothing about the node. */
+    POOL_EXHAUSTED("pool-exhausted", true, false),
     /** The node has closed a connection that was kept since earlier requests, as it may. That says nothing of the node. */
     STALE("stale", false, false),
     /** The connection broke, or carried something else than HTTP, before the response headers. */
