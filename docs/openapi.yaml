@@ -6450,6 +6450,8 @@ components:
           - "NO_CANDIDATE"
           - "LAG_ABOVE_MAXIMUM"
           - "NO_STANDBY_AFTER_FAILOVER"
+          - "STANDBY_MISCONFIGURED"
+          - "PRIMARY_MISCONFIGURED"
           - "DURABILITY_WEAKENED"
           - "STORAGE_STALLED"
           - "STANDBY_UNAVAILABLE"
@@ -7579,6 +7581,12 @@ components:
         commandFailure:
           type: "string"
           description: "Error of a command that has failed repeatedly. Absent if there is none."
+        obstacle:
+          type: "string"
+          description: "Fault that would make the node fail its part in a failover. Absent if there is none."
+        confirmed:
+          $ref: "#/components/schemas/Position"
+          description: "Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary."
     NodeDeclaration:
       type: "object"
       properties:

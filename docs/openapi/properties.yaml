@@ -270,6 +270,8 @@ NodeConditions:
   applyDelay: Value of `recovery_min_apply_delay`.
   logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
   commandFailure: Error of a command that has failed repeatedly. Absent if there is none.
+  obstacle: Fault that would make the node fail its part in a failover. Absent if there is none.
+  confirmed: Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary.
 
 FailoverReadiness:
   status: >-

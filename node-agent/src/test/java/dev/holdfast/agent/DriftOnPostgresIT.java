@@ -3,6 +3,7 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.api.agent.OrderAction;
 import dev.holdfast.api.agent.OrderAnswer;
 import dev.holdfast.api.agent.OrderOutcome;
@@ -113,7 +114,7 @@ class DriftOnPostgresIT {
                 StandardOpenOption.APPEND);
         primary.sql("SELECT pg_reload_conf()");
 
-        assertThat(awaitDrift(primary, "off for role shop in database postgres, local for the server")
+        assertThat(awaitDrift(primary, "local for the server, off for role shop in database postgres")
                         .weakensDurability())
                 .isTrue();
         await().until(() -> primary.report().sender().isEmpty());
@@ -121,6 +122,126 @@ class DriftOnPostgresIT {
                 .isEqualTo(OrderOutcome.FAILED);
         assertThat(awaitDrift(primary, "synchronous_standby_names was changed").weakensDurability())
                 .isTrue();
+    }
+
+    @Test
+    void reportsSessionsThatKeepRemovedDefault() throws Exception {
+        primary.sql("ALTER DATABASE postgres SET synchronous_commit = off");
+        try (Connection pooled = primary.connect()) {
+            awaitDrift(primary, "is off for database postgres");
+            primary.sql("ALTER DATABASE postgres RESET ALL");
+
+            assertThat(awaitDrift(primary, "was off for database postgres still use")
+                            .weakensDurability())
+                    .isTrue();
+            assertThat(pooled.isValid(5)).isTrue();
+        }
+        await().until(() -> primary.report().exposure().drift().stream().noneMatch(Drift::ongoing));
+    }
+
+    @Test
+    void reportsServerValueThatWasResetWithoutReload() throws Exception {
+        primary.sql("ALTER SYSTEM SET synchronous_commit = local");
+        primary.sql("SELECT pg_reload_conf()");
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> primary.sql("SHOW synchronous_commit").equals("local"));
+        primary.sql("ALTER SYSTEM RESET synchronous_commit");
+
+        awaitDrift(primary, "local for the server");
+        await().during(Duration.ofSeconds(12))
+                .until(() -> awaitDrift(primary, "local for the server").ongoing());
+    }
+
+    @Test
+    void reportsFaultsThatOnlyFailoverWouldExpose() throws Exception {
+        Path file = standby.data().resolve("postgresql.conf");
+        String valid = Files.readString(file);
+        Files.writeString(file, valid + "work_mem = 16 MB\n");
+        awaitObstacle("postgresql.conf:" + (valid.lines().count() + 1) + ": syntax error");
+        assertThat(standby.part(PostgresEngine.class).reload().errors())
+                .singleElement()
+                .asString()
+                .endsWith("syntax error");
+        Files.writeString(file, valid);
+
+        standby.sql("""
+                SELECT count(pg_create_physical_replication_slot('other_' || number))
+                FROM generate_series(1, current_setting('max_replication_slots')::int) AS number""");
+        awaitObstacle("no free replication slot");
+        standby.sql("SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots");
+        await().until(() -> standby.report().exposure().conditions().obstacle().isEmpty());
+
+        primary.sql("ALTER ROLE " + AgentUnderTest.USER + " PASSWORD 'rotated'");
+        awaitObstacle("password authentication failed");
+    }
+
+    private void awaitObstacle(String text) {
+        await().untilAsserted(() -> assertThat(
+                        standby.report().exposure().conditions().obstacle())
+                .hasValueSatisfying(obstacle -> assertThat(obstacle).contains(text)));
+    }
+
+    @Test
+    void remembersWhatDisconnectedStandbyConfirmed() throws Exception {
+        Position flushed = standby.report().position().orElseThrow();
+        await().until(() -> primary.report()
+                .exposure()
+                .conditions()
+                .confirmed()
+                .filter(confirmed -> !confirmed.flushed().isBefore(flushed.flushed()))
+                .isPresent());
+        standby.obey(2, 3, new OrderAction.Detach());
+        crashPrimary();
+
+        assertThat(primary.report()
+                        .exposure()
+                        .conditions()
+                        .confirmed()
+                        .orElseThrow()
+                        .flushed())
+                .isGreaterThanOrEqualTo(flushed.flushed());
+    }
+
+    @Test
+    void reportsStandbyThatDoesNotFlush() throws Exception {
+        standby.sql("ALTER SYSTEM SET fsync = off");
+        standby.sql("SELECT pg_reload_conf()");
+
+        assertThat(awaitDrift(standby, "fsync is off").weakensDurability()).isTrue();
+    }
+
+    @Test
+    void rejoinsFormerPrimaryWithLeftoverRecoveryTarget() throws Exception {
+        primary.sql("ALTER SYSTEM SET recovery_target_time = '2020-01-01 00:00:00+00'");
+        primary.sql("ALTER SYSTEM SET recovery_target_action = promote");
+        primary.obey(2, 3, new OrderAction.Fence(OrderAction.FenceMode.IMMEDIATE));
+        standby.obey(2, 3, new OrderAction.Detach());
+        standby.obey(2, 4, new OrderAction.Promote(new Synchronous(1, Set.of(primary.node))));
+
+        primary.obey(2, 5, standby.followed());
+        standby.sql("INSERT INTO orders VALUES (7)");
+
+        await().until(() -> primary.sql("SELECT max(id) FROM orders").equals("7"));
+        assertThat(primary.sql("SELECT pg_is_in_recovery()")).isEqualTo("t");
+        awaitDrift(primary, "overrode recovery_target_time");
+    }
+
+    @Test
+    void repointsAndPromotesStandbyWhoseReplayIsPaused() throws Exception {
+        standby.sql("SELECT pg_wal_replay_pause()");
+        primary.sql("INSERT INTO orders VALUES (7)");
+        standby.obey(2, 3, new OrderAction.Detach());
+        awaitDrift(standby, "WAL replay was paused");
+
+        standby.sql("SELECT pg_wal_replay_pause()");
+        standby.obey(2, 4, primary.followed());
+
+        standby.sql("SELECT pg_wal_replay_pause()");
+        primary.sql("INSERT INTO orders VALUES (8)");
+        standby.obey(3, 5, new OrderAction.Detach());
+        standby.obey(3, 6, new OrderAction.Promote(Synchronous.NONE));
+
+        assertThat(standby.sql("SELECT max(id) FROM orders")).isEqualTo("8");
     }
 
     @Test

@@ -84,6 +84,24 @@ class ManualChangesSimulationTest {
         }
     }
 
+    @Test
+    void neverReportsZeroLossAfterStandbysWereRolledBack() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            World world = run(seed, started -> {
+                started.runUntil(started.now() + 5000);
+                started.nodes.forEach(SimulatedNode::crashMachine);
+                started.invariants.claimVoided = true;
+                for (SimulatedNode standby : started.nodes.subList(1, started.nodes.size())) {
+                    standby.rollBack(60);
+                    started.schedule.after(started.random.nextInt(5000), standby::boot);
+                }
+                started.runUntil(() -> started.invariants.failovers > 0);
+                started.nodes.getFirst().boot();
+            });
+            assertThat(world.invariants.lostWrites).as("seed %d", seed).isPositive();
+        }
+    }
+
     private static World run(long seed, Consumer<World> scenario) {
         World world = new World(seed, QUORUM, true);
         try {

@@ -118,6 +118,8 @@ final class SimulatedNode {
     /** Up to where the agent has seen the cluster's log go since it was started. */
     private Optional<Lsn> knownEnd = Optional.empty();
 
+    private Optional<Position> confirmed = Optional.empty();
+
     private long settingsTask;
     private final SynchronousCommit commit = new SynchronousCommit();
     private @Nullable SimulatedNode receivesFrom;
@@ -198,13 +200,31 @@ final class SimulatedNode {
                         knownEnd,
                         diverged,
                         drift,
-                        NodeConditions.NONE),
+                        new NodeConditions(
+                                Optional.empty(),
+                                Duration.ZERO,
+                                List.of(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                confirmed(leads))),
                 new AgentReport.Upkeep(
                         Optional.ofNullable(clonedBy),
                         postgres == Postgres.RUNNING ? Optional.ofNullable(restartedFor) : Optional.empty(),
                         Optional.empty(),
                         Set.of()),
                 new AgentReport.Hearing(Duration.ZERO, false));
+    }
+
+    private Optional<Position> confirmed(boolean leads) {
+        if (leads) {
+            commit.inForce()
+                    .confirmedBy(commit.connected(world.now()))
+                    .filter(lsn -> confirmed
+                            .filter(highest -> highest.timeline() == timeline && lsn.isBefore(highest.flushed()))
+                            .isEmpty())
+                    .ifPresent(lsn -> confirmed = Optional.of(new Position(timeline, lsn)));
+        }
+        return confirmed;
     }
 
     private Promotable promotable() {
@@ -685,6 +705,8 @@ final class SimulatedNode {
         off = false;
         instance++;
         agentStartedAt = clock();
+        confirmed = Optional.empty();
+
         knownEnd = Optional.empty();
         if (role == Role.STANDBY && (postgres == Postgres.STOPPED || postgres == Postgres.CRASHED)) {
             start();

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Journals the drift that agents report, and tracks whether it undermines the claim that the synchronous quorum holds
@@ -26,7 +27,7 @@ record DriftTracker(Situation situation) {
     DriftStatus next(List<FailoverEvent> events) {
         DriftStatus stored = situation.record().drift();
         Map<NodeId, Instant> journaled = new HashMap<>();
-        List<Drift> causes = new ArrayList<>();
+        List<String> causes = new ArrayList<>();
         for (Member member : situation.snapshot().members()) {
             NodeId node = member.id();
             List<Drift> reported = situation
@@ -41,11 +42,16 @@ record DriftTracker(Situation situation) {
             if (node.equals(situation.primary())) {
                 reported.stream()
                         .filter(drift -> drift.weakensDurability() && (drift.ongoing() || added.contains(drift)))
-                        .forEach(causes::add);
+                        .forEach(drift -> causes.add(describe(node, drift)));
+            } else if (situation.reign().claimed().standbys().contains(node) && situation.follows(node)) {
+                reported.stream()
+                        .filter(drift -> drift.weakensDurability() && drift.ongoing())
+                        .forEach(drift -> causes.add(describe(node, drift)));
             }
         }
+
         if (!causes.isEmpty()) {
-            return new DriftStatus(journaled, withCauses(stored.durabilityRisks(), causes), Optional.empty());
+            return withCauses(journaled, causes);
         }
         return afterCausesEnded(new DriftStatus(journaled, stored.durabilityRisks(), stored.risksEndAt()), events);
     }
@@ -56,10 +62,21 @@ record DriftTracker(Situation situation) {
         return reported.subList(last.map(times::indexOf).orElse(-1) + 1, reported.size());
     }
 
-    private List<String> withCauses(List<String> risks, List<Drift> causes) {
-        List<String> all = new ArrayList<>(risks);
-        causes.forEach(drift -> all.add(describe(situation.primary(), drift)));
-        return all.stream().distinct().limit(MAX_RISKS).toList();
+    /** Returns the stored status, with a further risk if the detached standbys lack WAL that they had confirmed. */
+    DriftStatus atPromotion() {
+        DriftStatus stored = situation.record().drift();
+        return new RollbackCheck(situation)
+                .missingOnStandbys()
+                .map(cause -> withCauses(stored.journaled(), List.of(cause)))
+                .orElse(stored);
+    }
+
+    private DriftStatus withCauses(Map<NodeId, Instant> journaled, List<String> causes) {
+        List<String> risks = Stream.concat(situation.record().drift().durabilityRisks().stream(), causes.stream())
+                .distinct()
+                .limit(MAX_RISKS)
+                .toList();
+        return new DriftStatus(journaled, risks, Optional.empty());
     }
 
     private DriftStatus afterCausesEnded(DriftStatus status, List<FailoverEvent> events) {

@@ -330,7 +330,7 @@ public final class FailoverDecider {
         if (!mayLose) {
             return "no acknowledged write";
         }
-        List<String> risks = before.record().drift().durabilityRisks();
+        List<String> risks = after.record().drift().durabilityRisks();
         if (!risks.isEmpty()) {
             return "unknown, because durability was weakened: " + String.join("; ", risks);
         }

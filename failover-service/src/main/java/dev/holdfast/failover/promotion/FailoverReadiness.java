@@ -64,6 +64,8 @@ public record FailoverReadiness(
         NO_STANDBY_AFTER_FAILOVER(
                 true,
                 "Add or restore a standby, or set failover.onStandbyLoss to DEGRADE. After a failover, POST …/failover/degrade also restores writes."),
+        STANDBY_MISCONFIGURED(true, "Fix the fault that the reason names. The condition clears within seconds."),
+        PRIMARY_MISCONFIGURED(false, "Fix the fault that the reason names. The condition clears within seconds."),
         DURABILITY_WEAKENED(false, "Undo the change that the reason names."),
         STORAGE_STALLED(false, "Check the node's disks and file systems."),
         STANDBY_UNAVAILABLE(false, "Start the node and its agent, or remove it from the cluster."),

@@ -134,7 +134,7 @@ enum FailoverWork {
         Candidates candidates = new Candidates(situation);
         Optional<NodeId> proven = candidates.proven();
         NodeId candidate = proven.or(candidates::unproven).orElseThrow();
-        PrimaryRecord record = situation.record();
+        PrimaryRecord record = situation.record().with(new DriftTracker(situation).atPromotion());
         Reign reign = candidates.reignWith(candidate);
         Synchronous settings;
         Synchronous claim;

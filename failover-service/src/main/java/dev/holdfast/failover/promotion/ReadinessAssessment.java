@@ -105,10 +105,15 @@ record ReadinessAssessment(Situation situation) {
                         node,
                         ConditionType.STORAGE_STALLED,
                         "has completed no write to storage for " + time.toSeconds() + " s"));
-        if (stalled.isPresent() || node.equals(situation.primary())) {
+        if (stalled.isPresent()) {
             return stalled;
         }
         Optional<AgentReport> report = situation.fresh(node);
+        Optional<String> obstacle = report.flatMap(fresh -> fresh.conditions().obstacle());
+        if (node.equals(situation.primary())) {
+            return obstacle.flatMap(fault -> on(node, ConditionType.PRIMARY_MISCONFIGURED, fault));
+        }
+
         if (report.isEmpty()) {
             return on(node, ConditionType.STANDBY_UNAVAILABLE, "is unreachable");
         }
@@ -118,6 +123,9 @@ record ReadinessAssessment(Situation situation) {
                     ConditionType.STANDBY_DELAYED,
                     "delays replay by " + report.get().conditions().applyDelay().toSeconds()
                             + " s and is outside the quorum");
+        }
+        if (obstacle.isPresent()) {
+            return on(node, ConditionType.STANDBY_MISCONFIGURED, obstacle.get());
         }
         if (report.get().upstream().filter(situation.primary()::equals).isEmpty() && !situation.isByFence()) {
             return report.get()

@@ -5,6 +5,7 @@ import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -54,6 +55,30 @@ record RollbackCheck(Situation situation) {
                 .map(AgentReport::position)
                 .filter(position -> position.timeline() == situation.reign().timeline())
                 .max(Comparator.comparing(Position::flushed));
+    }
+
+    /**
+     * Describes WAL that the quorum confirmed to the primary, but that none of the standbys detached in a failover has. One of
+     * them was rolled back, so fencing by quorum proves nothing. Relies on the primary's last report to this controller.
+     */
+    Optional<String> missingOnStandbys() {
+        Synchronous claimed = situation.reign().claimed();
+        List<Position> detached = standbys().stream()
+                .map(situation.detached()::get)
+                .filter(Objects::nonNull)
+                .toList();
+        if (claimed.claimsNothing() || detached.size() < situation.rules().toDetach(claimed)) {
+            return Optional.empty();
+        }
+        return situation
+                .newest(situation.primary())
+                .flatMap(report -> report.conditions().confirmed())
+                .filter(confirmed -> confirmed.timeline() == situation.reign().timeline())
+                .map(Position::flushed)
+                .filter(confirmed -> detached.stream()
+                        .allMatch(position -> position.flushed().isBefore(confirmed)))
+                .map(confirmed -> "The standbys confirmed WAL up to LSN " + confirmed
+                        + ", but none has it now. A standby may have been rolled back");
     }
 
     /** The timeline of an unconfirmed primary is unknown, and so is the history of a node that awaits a clone. */

@@ -72,7 +72,13 @@ class ReadinessTest {
     @Test
     void delayedStandbyLeavesQuorumAndCannotConfirmCommitsAfterFailover() {
         facts.with(
-                new NodeConditions(Optional.empty(), Duration.ofHours(1), List.of(), Optional.empty()),
+                new NodeConditions(
+                        Optional.empty(),
+                        Duration.ofHours(1),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
                 () -> facts.following(C, A, 1, 100));
         facts.decide();
         Synchronous onlyB = new Synchronous(1, Set.of(B));
@@ -101,7 +107,13 @@ class ReadinessTest {
     @Test
     void namesTheErrorOfFailingCommands() {
         facts.with(
-                new NodeConditions(Optional.empty(), Duration.ZERO, List.of(), Optional.of("disk full")),
+                new NodeConditions(
+                        Optional.empty(),
+                        Duration.ZERO,
+                        List.of(),
+                        Optional.of("disk full"),
+                        Optional.empty(),
+                        Optional.empty()),
                 () -> facts.orphaned(C, 1, 100));
         facts.record = facts.record.withNotBefore(facts.now.plusSeconds(1));
         assertThat(types()).containsExactly(ConditionType.BACKOFF, ConditionType.REJOIN_FAILING);
@@ -110,8 +122,25 @@ class ReadinessTest {
     }
 
     @Test
+    void isNotReadyWhileStandbyIsMisconfigured() {
+        NodeConditions broken = new NodeConditions(
+                Optional.empty(),
+                Duration.ZERO,
+                List.of(),
+                Optional.empty(),
+                Optional.of("has a typo"),
+                Optional.empty());
+        facts.with(broken, () -> facts.primary(A, 1, 100, ANY_1));
+        assertThat(facts.readiness().status()).isEqualTo(Status.AT_RISK);
+        facts.with(broken, () -> facts.following(B, A, 1, 100));
+        assertThat(facts.readiness().status()).isEqualTo(Status.NOT_READY);
+        assertThat(types()).containsExactly(ConditionType.STANDBY_MISCONFIGURED, ConditionType.PRIMARY_MISCONFIGURED);
+    }
+
+    @Test
     void warnsOfLogicalSlotsThatCandidateLacks() {
-        NodeConditions slot = new NodeConditions(Optional.empty(), Duration.ZERO, List.of("cdc"), Optional.empty());
+        NodeConditions slot = new NodeConditions(
+                Optional.empty(), Duration.ZERO, List.of("cdc"), Optional.empty(), Optional.empty(), Optional.empty());
         facts.with(slot, () -> {
             facts.primary(A, 1, 100, ANY_1);
             facts.following(B, A, 1, 100);

@@ -15,8 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class StalledStorageTest {
 
-    private static final NodeConditions STALLED =
-            new NodeConditions(Optional.of(Duration.ofSeconds(10)), Duration.ZERO, List.of(), Optional.empty());
+    private static final NodeConditions STALLED = new NodeConditions(
+            Optional.of(Duration.ofSeconds(10)),
+            Duration.ZERO,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     private final Facts facts = new Facts();
 

@@ -53,6 +53,7 @@ final class Reports {
     private final CommandFailures failures;
     private final LongSupplier nanoClock;
     private final AtomicLong sequence = new AtomicLong();
+    private volatile Optional<Position> confirmed = Optional.empty();
 
     Reports(
             PostgresEngine engine,
@@ -83,6 +84,11 @@ final class Reports {
         PostgresState state = state(record, status);
         Optional<Observation> seen = look();
         Standing standing = standing(record, state, seen);
+        Optional<AgentReport.Sender> sender =
+                seen.flatMap(server -> engine.sender(server, connected(server, status.replies())));
+        sender.flatMap(senders -> senders.inForce().confirmedBy(senders.flushed()))
+                .flatMap(lsn -> standing.position().map(own -> new Position(own.timeline(), lsn)))
+                .ifPresent(this::recordConfirmed);
         return new AgentReport(
                 lease.instance(),
                 sequence.incrementAndGet(),
@@ -99,7 +105,7 @@ final class Reports {
                 standing.position(),
                 standing.position().flatMap(at -> known("fork", () -> engine.forkedAt(at.timeline()))),
                 seen.flatMap(server -> upstream(record, server)),
-                seen.flatMap(server -> engine.sender(server, connected(server, status.replies()))),
+                sender,
                 known("clone", engine::clonedBy),
                 seen.flatMap(Observation::replayed),
                 seen.map(server -> standbys(server, status.replies())).orElse(List.of()),
@@ -126,7 +132,17 @@ final class Reports {
                 storage.stalledFor(),
                 seen.map(Observation::applyDelay).orElse(Duration.ZERO),
                 seen.map(Observation::logicalSlots).orElse(List.of()),
-                failures.repeated());
+                failures.repeated(),
+                engine.failoverObstacle(),
+                confirmed);
+    }
+
+    /** The primary forgets what a standby confirmed when that standby disconnects. */
+    private synchronized void recordConfirmed(Position position) {
+        confirmed = confirmed
+                .filter(highest -> highest.timeline() == position.timeline()
+                        && position.flushed().isBefore(highest.flushed()))
+                .or(() -> Optional.of(position));
     }
 
     /** That a server has been stopped by order is told before the guard has looked again: a switchover waits for it. */

@@ -142,8 +142,11 @@ final class Configuring {
             last = Optional.empty();
             return read
                     ? new ReloadAnswer(names(connection, PENDING), names(connection, FAULTS), Optional.empty())
-                    : ReloadAnswer.failed("PostgreSQL has not read its files within " + limit.toMillis()
-                            + " ms; its log may say why");
+                    : new ReloadAnswer(
+                            List.of(),
+                            names(connection, FAULTS),
+                            Optional.of("PostgreSQL did not apply its configuration files within " + limit.toMillis()
+                                    + " ms. See the errors and the server log"));
         } catch (SQLException e) {
             throw new PostgresException("PostgreSQL can't be told to read its files: " + e.getMessage(), e);
         }

@@ -10,31 +10,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Checks on a primary that a commit is acknowledged only after the synchronous quorum has flushed it. Not thread-safe.
+ * Checks that a commit is acknowledged only after the synchronous quorum has flushed it. Not thread-safe.
  */
 final class DurabilityAudit {
-
-    /**
-     * A setting for the agent's role or database hides the server's value from pg_settings, so the files are read too.
-     * Sessions can also change the setting for themselves, which no other session can see.
-     */
-    private static final String WEAK_COMMIT_SETTINGS = """
-            SELECT left(string_agg(value || ' for ' || scope, ', ' ORDER BY scope), 500) FROM (
-                SELECT reset_val AS value, 'the server' AS scope FROM pg_settings
-                WHERE name = 'synchronous_commit' AND source IN ('configuration file', 'command line')
-                UNION
-                SELECT lower(setting), 'the server' FROM pg_file_settings
-                WHERE lower(name) = 'synchronous_commit' AND applied
-                UNION
-                SELECT lower(split_part(entry, '=', 2)),
-                    coalesce(nullif(concat_ws(' in ', 'role ' || r.rolname, 'database ' || d.datname), ''), 'all roles')
-                FROM pg_db_role_setting AS s CROSS JOIN unnest(s.setconfig) AS entry
-                    LEFT JOIN pg_roles AS r ON r.oid = s.setrole
-                    LEFT JOIN pg_database AS d ON d.oid = s.setdatabase
-                WHERE starts_with(entry, 'synchronous_commit=')) AS settings
-            WHERE value NOT IN ('on', 'true', 'yes', '1', 'remote_apply')""";
 
     private static final String SENDERS = """
             SELECT r.pid, r.application_name, coalesce(s.slot_name::text, '') AS slot_name,
@@ -43,10 +24,12 @@ final class DurabilityAudit {
             WHERE r.state IN ('catchup', 'streaming')""";
 
     private final LocalServer local;
+    private final CommitSettingAudit commitSetting;
     private List<Sender> suspects = List.of();
 
     DurabilityAudit(LocalServer local) {
         this.local = local;
+        this.commitSetting = new CommitSettingAudit(local);
     }
 
     /** A WAL sender; {@code slot} is empty if it uses none. */
@@ -65,16 +48,17 @@ final class DurabilityAudit {
         }
     }
 
-    /** Records weakened settings, and terminates WAL senders that use the name or the slot of a standby. */
+    /** Records that the server, in either role, reports WAL as flushed that a power failure would lose. */
+    void checkFsync() throws PostgresException {
+        if (local.sql().ask(local.limits().call(), "SHOW fsync").equals(Optional.of("off"))) {
+            local.drift().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
+        }
+    }
+
+    /** On a primary, records weakened settings, and terminates WAL senders that use the name or the slot of a standby. */
     void run(Synchronous quorum) throws PostgresException {
         if (!quorum.claimsNothing()) {
-            local.sql()
-                    .ask(local.limits().call(), WEAK_COMMIT_SETTINGS)
-                    .ifPresent(settings -> local.drift()
-                            .record(
-                                    "synchronous_commit is " + settings
-                                            + ", so commits do not wait for a standby's flush. Set it to on",
-                                    true));
+            commitSetting.run();
         }
         List<Sender> previous = suspects;
         suspects = local.sql().with(local.limits().call(), DurabilityAudit::senders).stream()

@@ -386,6 +386,7 @@ final class Following {
     }
 
     private void awaitStreaming(Endpoint upstream) throws PostgresException, InterruptedException {
+
         if (!ReplayWait.until(
                 local, local.limits().stream(), () -> local.awaitObservation().isStreamingFrom(upstream))) {
             throw new PostgresException(

@@ -56,6 +56,7 @@ public final class PostgresEngine {
     private final Configuring configuring;
     private final CheckQuery checks;
     private final DurabilityAudit audit;
+    private final FailoverPrerequisites prerequisites;
 
     private PostgresEngine(
             EngineSettings settings, Programs programs, Patience patience, InstantSource clock, Runnable onChange) {
@@ -64,6 +65,8 @@ public final class PostgresEngine {
         this.clock = clock;
         this.local = new LocalServer(settings, programs, patience, new DriftLog(clock, patience::now), onChange);
         this.audit = new DurabilityAudit(local);
+        this.prerequisites = new FailoverPrerequisites(local);
+
         this.replacement = new Replacement(settings.data());
         this.lostLog = new LostLog(settings.log().resolveSibling("diverged-tail.json"), local);
         this.lateArchiving = new LateArchiving(local, programs, replacement, clock);
@@ -298,6 +301,17 @@ public final class PostgresEngine {
     public void removeSettingOverrides() throws PostgresException {
         local.removeOverrides(local.data());
         local.sql().ask(settings.limits().call(), "SELECT pg_reload_conf()");
+    }
+
+    /** Returns a fault that would make the node fail its part in a failover, as of the last {@link #auditServer}. */
+    public Optional<String> failoverObstacle() {
+        return prerequisites.obstacle();
+    }
+
+    /** Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}. */
+    public void auditServer() throws PostgresException {
+        audit.checkFsync();
+        prerequisites.check();
     }
 
     /** Checks a primary for weakened commit settings and foreign WAL receivers. For one thread, beside any action. */

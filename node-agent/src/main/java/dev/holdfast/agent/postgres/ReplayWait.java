@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>That process does none of these while it waits for a conflicting query, which it does for {@code
  * max_standby_streaming_delay} (30 s by default, and possibly forever). Commits in the whole cluster can depend on the
- * step, so such sessions are terminated instead.
+ * step, so such sessions are terminated instead. For the same reason, paused replay is resumed.
  */
 final class ReplayWait {
 
@@ -30,6 +30,12 @@ final class ReplayWait {
                         SELECT FROM pg_locks AS wanted JOIN pg_locks AS held USING (database, relation)
                         WHERE wanted.pid = startup.pid AND NOT wanted.granted AND held.pid = reader.pid AND held.granted))""";
 
+    /** A delayed standby is outside the quorum, and is usually paused to rescue data, so it stays paused. */
+    private static final String RESUME_PAUSED_REPLAY = """
+            SELECT true, pg_wal_replay_resume()
+            WHERE CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END
+                AND current_setting('recovery_min_apply_delay') = '0'""";
+
     private ReplayWait() {}
 
     /** Returns the first result of the search, or empty after the timeout. */
@@ -42,6 +48,12 @@ final class ReplayWait {
                 local.sql()
                         .ask(local.limits().call(), TERMINATE_CONFLICTING_SESSIONS, Server.APPLICATION)
                         .ifPresent(pids -> log.warn("Terminated sessions that blocked WAL replay: PID {}", pids));
+                local.sql()
+                        .ask(local.limits().call(), RESUME_PAUSED_REPLAY)
+                        .ifPresent(_ -> local.drift()
+                                .record(
+                                        "WAL replay was paused. The agent resumed it to change the node's upstream",
+                                        false));
             }
             return found;
         });

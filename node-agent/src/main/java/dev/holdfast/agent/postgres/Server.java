@@ -38,6 +38,11 @@ final class Server implements AutoCloseable {
             + " -c default_transaction_isolation=read\\ committed -c statement_timeout=0 -c lock_timeout=0"
             + " -c idle_session_timeout=0 -c idle_in_transaction_session_timeout=0";
 
+    /** The setting exists since PostgreSQL 17, and older servers would reject it as a startup option. */
+    private static final String DISABLE_TRANSACTION_TIMEOUT = """
+            SELECT set_config('transaction_timeout', '0', false)
+            WHERE current_setting('transaction_timeout', true) IS NOT NULL""";
+
     private static final int KEPT_SESSIONS = 2;
 
     /** For a kept session to show that its server is still there. */
@@ -108,6 +113,7 @@ final class Server implements AutoCloseable {
         sessions.setUsername(username);
         sessions.setPassword(password);
         properties(CONNECT_LIMIT).forEach((name, value) -> sessions.addConnectionProperty("" + name, "" + value));
+        sessions.setConnectionInitSqls(List.of(DISABLE_TRANSACTION_TIMEOUT));
         sessions.setMaxTotal(-1);
         sessions.setMaxIdle(KEPT_SESSIONS);
         sessions.setTestOnBorrow(true);
@@ -221,7 +227,7 @@ final class Server implements AutoCloseable {
 
     /** A new session. */
     Connection connect(Duration answerLimit) throws SQLException {
-        return DriverManager.getConnection(url(), properties(answerLimit));
+        return open(url(), properties(answerLimit));
     }
 
     /** A new session with that database, which gets every value as the server writes it. */
@@ -229,7 +235,18 @@ final class Server implements AutoCloseable {
         Properties properties = properties(answerLimit);
         properties.setProperty("prepareThreshold", "0");
         properties.setProperty("binaryTransfer", "false");
-        return DriverManager.getConnection(url(database), properties);
+        return open(url(database), properties);
+    }
+
+    private static Connection open(String url, Properties properties) throws SQLException {
+        Connection connection = DriverManager.getConnection(url, properties);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(DISABLE_TRANSACTION_TIMEOUT);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
     }
 
     private String url() {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -32,6 +33,14 @@ final class SettingOverrides {
             RESTORE_COMMAND,
             SYNCHRONOUS_STANDBY_NAMES,
             "wal_log_hints");
+
+    /** Left behind by point-in-time recovery, these make the node pause, stop or promote itself when it is a standby again. */
+    private static final Set<String> RECOVERY_TARGETS = Set.of(
+            "recovery_target",
+            "recovery_target_lsn",
+            "recovery_target_name",
+            "recovery_target_time",
+            "recovery_target_xid");
 
     private final DataDirectory data;
 
@@ -69,12 +78,16 @@ final class SettingOverrides {
 
     /** A setting is the user's until the agent has written it, as in a server that is being adopted. */
     private Set<String> ownedNames() throws IOException {
-        return lines(data.ownedSettingsFile()).stream()
+        Set<String> owned = lines(data.ownedSettingsFile()).stream()
                 .map(SettingOverrides::name)
                 .filter(PROTECTED::contains)
                 // A restored backup needs the archive to become consistent.
                 .filter(name -> !(name.equals(RESTORE_COMMAND) && data.isFreshCopy()))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!owned.isEmpty()) {
+            owned.addAll(RECOVERY_TARGETS);
+        }
+        return owned;
     }
 
     /** Maps each byte to one character, which preserves values in any encoding. */

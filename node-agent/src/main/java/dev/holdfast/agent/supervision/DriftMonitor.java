@@ -36,10 +36,13 @@ public final class DriftMonitor {
             if (engine.hasSettingOverrides()) {
                 desk.whenIdle("remove overrides of managed settings", _ -> engine.removeSettingOverrides());
             }
+
+            engine.auditServer();
             if (record.servesAsPrimary()) {
                 engine.auditDurability(
                         record.assignment().flatMap(Assignment::synchronous).orElse(Synchronous.NONE));
             }
+
         } catch (PostgresException e) {
             log.warn("Drift check failed: {}", e.getMessage());
         }

@@ -54,7 +54,6 @@ public final class StorageProbe {
     /** How old the last progress may have been when a check noticed it. */
     private volatile Duration progressAge = Duration.ZERO;
 
-
     /**
      * @param flushed the server's flush LSN; empty if it is not known
      * @param executor runs at most one write at a time, which may block indefinitely
@@ -110,6 +109,8 @@ public final class StorageProbe {
 
     /** Returns the time since storage was last known to work; empty until it has made no progress for the whole timeout. */
     public Optional<Duration> stalledFor() {
-        return Optional.of(withoutProgress).filter(time -> time.compareTo(timeout) >= 0).map(progressAge::plus);
+        return Optional.of(withoutProgress)
+                .filter(time -> time.compareTo(timeout) >= 0)
+                .map(progressAge::plus);
     }
 }

@@ -1,7 +1,10 @@
 package dev.holdfast.model.replication;
 
 import dev.holdfast.model.topology.NodeId;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -59,5 +62,21 @@ public record Synchronous(int required, Set<NodeId> standbys) {
     @Override
     public String toString() {
         return "ANY " + required + " " + new TreeSet<>(standbys);
+    }
+
+    /**
+     * Returns the highest LSN that enough of these standbys have flushed; empty if too few are known, or none is required.
+     *
+     * @param flushed the flush LSN of each connected standby
+     */
+    public Optional<Lsn> confirmedBy(Map<NodeId, Lsn> flushed) {
+        return claimsNothing()
+                ? Optional.empty()
+                : standbys.stream()
+                        .filter(flushed::containsKey)
+                        .map(flushed::get)
+                        .sorted(Comparator.reverseOrder())
+                        .skip(required - 1L)
+                        .findFirst();
     }
 }

@@ -1,0 +1,67 @@
+package dev.holdfast.agent.postgres;
+
+import dev.holdfast.model.replication.SlotName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Finds faults that do no harm while existing connections last, but would make the node fail its part in a failover.
+ * {@link #check} is for one thread; {@link #obstacle} is thread-safe.
+ */
+final class FailoverPrerequisites {
+
+    /** Each check opens a connection. */
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    /** SQLSTATE class 28, invalid authorization specification. */
+    private static final String LOGIN_REJECTED = "28";
+
+    /** After a syntax error or an unknown name, PostgreSQL applies none of the files. An invalid value affects only itself. */
+    private static final String FIRST_OBSTACLE = """
+            SELECT obstacle FROM (
+                SELECT 1 AS rank, seqno, 'cannot reload its configuration: '
+                    || concat_ws(': ', sourcefile || ':' || sourceline, name, error) AS obstacle
+                FROM pg_file_settings WHERE error IS NOT NULL AND NOT EXISTS (SELECT FROM pg_file_settings WHERE applied)
+                UNION ALL
+                SELECT 2, 0, 'has no free replication slot for a standby (max_replication_slots)'
+                FROM pg_replication_slots WHERE NOT starts_with(slot_name, ?)
+                HAVING count(*) >= current_setting('max_replication_slots')::int
+                UNION ALL
+                SELECT 3, 0, 'has no free WAL sender for a standby (max_wal_senders)'
+                FROM pg_stat_replication WHERE pg_is_in_recovery()
+                HAVING count(*) >= current_setting('max_wal_senders')::int) AS obstacles
+            ORDER BY rank, seqno""";
+
+    private final LocalServer local;
+    private Optional<Long> lastCheck = Optional.empty();
+    private volatile Optional<String> obstacle = Optional.empty();
+
+    FailoverPrerequisites(LocalServer local) {
+        this.local = local;
+    }
+
+    /** Checks the running server, unless it was checked recently. */
+    void check() throws PostgresException {
+        long now = local.patience().now();
+        if (lastCheck.filter(last -> now - last < INTERVAL.toNanos()).isPresent()) {
+            return;
+        }
+        lastCheck = Optional.of(now);
+        // A pooled session would hide a changed password, which replication uses too.
+        try (Connection connection = local.sql().connect(local.limits().call())) {
+            obstacle = Server.ask(connection, FIRST_OBSTACLE, SlotName.PREFIX);
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getSQLState()).startsWith(LOGIN_REJECTED)) {
+                throw new PostgresException("Cannot check the prerequisites of failover: " + e.getMessage(), e);
+            }
+            obstacle = Optional.of("rejects new connections of its agent: " + e.getMessage());
+        }
+    }
+
+    /** Returns what the last check found, as a phrase that follows the node's name. */
+    Optional<String> obstacle() {
+        return obstacle;
+    }
+}
