@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.model.topology.NodeId;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -519,5 +520,16 @@ class HttpRulesIT {
     void passesNoAmbiguousAnswerOn(String answer) {
         node.answer("HTTP/1.1 200 OK\r\n" + answer);
         assertThat(exchange(NEXT)).startsWith("HTTP/1.1 502 ").contains("bad-gateway");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Content-Length: 2\r\nContent-Length: 2", "Content-Length: 2, 2"})
+    void mergesIdenticalContentLengthsOfResponse(String headers) {
+        node.answer("HTTP/1.1 200 OK\r\n" + headers + "\r\n\r\nok");
+        assertThat(exchange(NEXT).toLowerCase(Locale.ROOT))
+                .startsWith("http/1.1 200 ")
+                .containsOnlyOnce("content-length")
+                .contains("content-length: 2\r\n")
+                .endsWith("\r\n\r\nok");
     }
 }

@@ -44,7 +44,9 @@ final class KeptConnectionCodec extends CombinedChannelDuplexHandler<HttpRespons
         if (connection.get(HttpClientCodec.class) != null) {
             HttpDecoderConfig sizes = new HttpDecoderConfig()
                     .setMaxInitialLineLength((int) limits.requestLine().toBytes())
-                    .setMaxHeaderSize((int) limits.headers().toBytes());
+                    .setMaxHeaderSize((int) limits.headers().toBytes())
+                    // Identical values are merged (RFC 9110, section 8.6); different ones are still rejected.
+                    .setAllowDuplicateContentLengths(true);
             connection.replace(HttpClientCodec.class, NettyPipeline.HttpCodec, new KeptConnectionCodec(sizes));
         }
     }
