@@ -35,7 +35,7 @@ class GatewaySettingsTest {
                         Path.of("data/gateway-snapshot.json"),
                         List.of(),
                         new GatewaySettings.Upstream(
-                                Duration.ofSeconds(1), 1000, 1000, Duration.ofSeconds(1), Duration.ofSeconds(4)),
+                                Duration.ofSeconds(1), 10_000, 1000, Duration.ofSeconds(1), Duration.ofSeconds(4)),
                         DEFAULT_LIMITS));
     }
 
