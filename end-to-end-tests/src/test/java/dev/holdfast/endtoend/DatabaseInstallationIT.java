@@ -30,11 +30,14 @@ class DatabaseInstallationIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** From the death of a failover's controller until another has had a write made and read back; two seconds are its lease. */
-    private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(4);
+    /** From the death of a controller until another replica holds its lease, which lasts 2 s. */
+    private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(3);
 
-    /** Of each kill: the machine has more to do than a controller's, and the best of them counts. */
-    private static final int REPEATS = 3;
+    /**
+     * From the death of a controller until a write is verified. The work after the takeover is CPU-bound, because the successor has just
+     * started: it took up to 2.7 s on two busy cores. The limit detects a successor that waits for a timeout.
+     */
+    private static final Duration VERIFICATION_LIMIT = Duration.ofSeconds(7);
 
     private static final String LEASE = "primary-db";
 
@@ -81,35 +84,47 @@ class DatabaseInstallationIT {
     @ParameterizedTest
     @ValueSource(strings = {"PROMOTING", "REPOINTING", "VERIFYING", "RECOVERING"})
     void aFailoverWhoseControllerIsKilledBeforeAPhaseIsEndedByAnother(String phase) throws Exception {
-        Duration best = LIMIT;
-        for (int repeat = 1; repeat <= REPEATS && best.compareTo(TAKEOVER_LIMIT) > 0; repeat++) {
-            String holder = holder();
-            try {
-                Duration took = strike(phase, holder, () -> {
-                    suite.kill(holder);
-                    // Its new start would take the processors from its successor, which has others elsewhere.
-                    suite.supervisor().stop(holder);
-                });
-                best = took.compareTo(best) < 0 ? took : best;
-            } finally {
-                suite.supervisor().restart(holder, LIMIT);
-            }
+        String holder = holder();
+        String leaseHolder = suite.lease(LEASE).holder();
+        AtomicReference<Instant> takenOverAt = new AtomicReference<>(Instant.MAX);
+        Events kill = () -> {
+            suite.kill(holder);
+            // A restart would take CPU time from the successor.
+            suite.supervisor().stop(holder);
+        };
+        Events awaitTakeover = () -> {
+            await("another replica holds the lease")
+                    .atMost(LIMIT)
+                    .pollInterval(Duration.ofMillis(100))
+                    .until(() -> !suite.lease(LEASE).holder().equals(leaseHolder));
+            takenOverAt.set(Instant.now());
+        };
+        try {
+            Timing timing = strike(phase, holder, kill, awaitTakeover);
+            Duration takeover = Duration.between(timing.killedAt(), takenOverAt.get());
+            System.out.println("lease taken over after " + takeover.toMillis() + " ms");
+            assertThat(takeover).as("time to take over the lease").isLessThanOrEqualTo(TAKEOVER_LIMIT);
+            assertThat(timing.untilVerified()).as("time to a verified write").isLessThanOrEqualTo(VERIFICATION_LIMIT);
+        } finally {
+            suite.supervisor().restart(holder, LIMIT);
         }
-        assertThat(best).as("until a write was made and read back").isLessThanOrEqualTo(TAKEOVER_LIMIT);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PROMOTING", "REPOINTING", "VERIFYING", "RECOVERING"})
     void aFailoverIsEndedWhenTheStoreIsRestartedBeforeAPhase(String phase) throws Exception {
-        strike(phase, SpreadSuite.STORE, () -> suite.kill(SpreadSuite.STORE)); // It is started again by itself.
+        // The supervisor restarts the store.
+        strike(phase, SpreadSuite.STORE, () -> suite.kill(SpreadSuite.STORE), () -> {});
     }
+
+    private record Timing(Instant killedAt, Duration untilVerified) {}
 
     /**
      * Crashes the primary, and kills a process just when the failover is about to begin the phase.
      *
-     * @return from the kill until a write was made and read back
+     * @param afterKill runs when the failover is no longer held
      */
-    private Duration strike(String phase, String process, Events kill) throws Exception {
+    private Timing strike(String phase, String process, Events kill, Events afterKill) throws Exception {
         database.control().acknowledgeFailovers();
         String former = database.control().primaryNode();
         AtomicReference<Instant> killedAt = new AtomicReference<>(Instant.MAX);
@@ -125,6 +140,7 @@ class DatabaseInstallationIT {
                     killedAt.set(Instant.now());
                     kill.happen();
                 }
+                afterKill.happen();
                 awaitAcknowledged();
             } finally {
                 database.repair(former);
@@ -136,7 +152,7 @@ class DatabaseInstallationIT {
                 process + " killed before " + phase + ", a write made and read back after " + took.toMillis() + " ms",
                 result);
         assertThat(report.path("state").asString()).isEqualTo("COMPLETED");
-        return took;
+        return new Timing(killedAt.get(), took);
     }
 
     /** Doesn't ask often: the services have better to do then. */
