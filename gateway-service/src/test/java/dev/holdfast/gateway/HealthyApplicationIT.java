@@ -91,6 +91,8 @@ class HealthyApplicationIT {
                 response.header("Content-Length", "1000").sendHeaders().then().then(Mono.never());
             case "connection" -> response.sendString(Mono.just(request.remoteAddress() + ";"));
             case "reset" -> TestNode.breaking(request);
+            case "truncate" -> TestNode.breakingOff().apply(request, response);
+
             case "upgrade" ->
                 response.status(426).header("Upgrade", "websocket").send();
             case "reject" -> response.status(401).keepAlive(false).sendString(Mono.just("no"));
@@ -216,6 +218,29 @@ class HealthyApplicationIT {
                 .extracting(Exchange::status)
                 .containsOnly(502);
         assertNoNodeIsEjected();
+    }
+
+    @Test
+    void ejectsNoNodeForPathThatIsTruncatedEverywhere() {
+        sendIgnoringErrors("/truncate", 80);
+        assertNoNodeIsEjected();
+    }
+
+    @Test
+    void ejectsOnlyNodeThatTruncatesResponses() {
+        nodes.getFirst().behave(TestNode.breakingOff());
+        await().atMost(Duration.ofSeconds(60)).until(() -> {
+            sendIgnoringErrors("/", 40);
+            return gateway.activity().of(new NodeId("node-1")).ejectedUntil().isPresent();
+        });
+    }
+
+    private void sendIgnoringErrors(String path, int count) {
+        HttpClient client =
+                HttpClient.create().host("127.0.0.1").port(gateway.process().dataPort());
+        Flux.range(0, count)
+                .concatMap(i -> exchange(client, "" + i, "GET " + path).onErrorComplete())
+                .blockLast(Duration.ofSeconds(30));
     }
 
     @Test

@@ -55,7 +55,7 @@ final class RequestLifecycle implements GlobalFilter, Ordered {
     private void brokeOff(ForwardedRequest request, TryFailure failure) {
         Try answering = request.current();
         if (answering != null && request.isAnswered()) {
-            outcomes.failed(request, answering, failure);
+            outcomes.bodyFailed(request, answering, failure);
         }
     }
 

@@ -107,6 +107,12 @@ public final class TryOutcomes {
         failed(request, attempt, failure, responsive, false);
     }
 
+    /** Records a reset or timeout within the response body. The request cannot be retried once its headers were forwarded. */
+    void bodyFailed(ForwardedRequest request, Try attempt, TryFailure failure) {
+        failed(request, attempt, failure);
+        notRetried(request);
+    }
+
     /**
      * Records an attempt that received no response headers in time.
      *
