@@ -62,6 +62,11 @@ class RegionalDeploymentIT {
         }
     }
 
+    /** At the default rate, starting JVMs saturate two cores and requests queue for seconds. */
+    private OpenLoopLoad startLightLoad() {
+        return OpenLoopLoad.start(quickstart.gateway(), 100);
+    }
+
     @AfterAll
     void stop() {
         quickstart.close();
@@ -115,7 +120,7 @@ class RegionalDeploymentIT {
 
     @Test
     void everyStrategyReplacesAReleaseInTwoRegionsWithoutAnError() throws Exception {
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
+        try (OpenLoopLoad load = startLightLoad()) {
             deployments.awaitState(
                     deploy("rolling", "{\"waves\": [[\"east\"], [\"west\"]], \"bakeTime\": \"1s\"}"), "SUCCEEDED");
             deployments.awaitState(deploy("green", BLUE_GREEN.formatted("2s")), "SUCCEEDED");
@@ -154,7 +159,7 @@ class RegionalDeploymentIT {
 
     @Test
     void aReleaseThatNeverGetsWellIsStoppedInTheFirstWaveAndNobodySeesIt() throws Exception {
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
+        try (OpenLoopLoad load = startLightLoad()) {
             ObjectNode release = release("bad");
             release.putArray("command").add("sleep").add("1000");
             String bad = deployments.deploy("sample", release.toString(), """
@@ -211,7 +216,7 @@ class RegionalDeploymentIT {
     @Test
     void whoCarriesADeploymentOutMayDieAtEachStepAndNothingIsDoneTwice() throws Exception {
         long before = control.revision();
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
+        try (OpenLoopLoad load = startLightLoad()) {
             String deployment = deploy("resumed", """
                     {"strategy": {"type": "CANARY", "scaleDownDelay": "4s",
                                   "steps": [{"share": 25, "hold": "4s"}, {"share": 50, "hold": "4s"}, {"share": 100, "hold": "4s"}]}}""");
@@ -233,7 +238,7 @@ class RegionalDeploymentIT {
     @Test
     void whoCarriesAnEvacuationOutMayDieAtEachStage() throws Exception {
         long before = control.revision();
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
+        try (OpenLoopLoad load = startLightLoad()) {
             String evacuation = deployments.evacuate("west", "{\"stages\": [25, 50, 100], \"hold\": \"4s\"}");
             int deaths = killAtEachStep(evacuation, "phase", "AWAY");
             control.post(evacuation + "/return", "{}");
@@ -309,7 +314,7 @@ class RegionalDeploymentIT {
         deployments.awaitThat(evacuation, "cause", "FAILURE");
         deployments.awaitEvacuation("west", "AWAY");
         quickstart.bringRegionBack("west");
-        try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
+        try (OpenLoopLoad load = startLightLoad()) {
             AtomicReference<String> fitSince = new AtomicReference<>("");
             await("it comes back")
                     .atMost(LIMIT)
