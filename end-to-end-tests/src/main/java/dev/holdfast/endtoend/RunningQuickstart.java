@@ -66,15 +66,29 @@ public final class RunningQuickstart implements AutoCloseable {
         return startDefault(dataDirectory, ports, arguments.toArray(String[]::new));
     }
 
-    /** Starts the script with its own defaults, apart from the arguments in {@code more}. */
-    static RunningQuickstart startDefault(Path dataDirectory, Ports ports, String... more)
+    /**
+     * Starts the two-region topology with the C2 compiler disabled. Its three gateways otherwise compile for minutes,
+     * which saturates two cores and fails health checks before any fault is injected.
+     */
+    static RunningQuickstart startTwoRegions(Path dataDirectory, String... extraArguments)
             throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(
-                List.of("--no-build", "--data-dir", dataDirectory.toString(), "--port-offset", "" + ports.offset()));
-        arguments.addAll(List.of(more));
-        Process launcher = command(arguments.toArray(String[]::new))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        Ports ports = freePorts();
+        ProcessBuilder command = command(dataDirectory, ports, extraArguments);
+        command.command().addAll(List.of("--regions", "2"));
+        command.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+        return launch(command, ports);
+    }
+
+    /** Starts the script with its own defaults, apart from the arguments in {@code extraArguments}. */
+    static RunningQuickstart startDefault(Path dataDirectory, Ports ports, String... extraArguments)
+            throws IOException, InterruptedException {
+        return launch(command(dataDirectory, ports, extraArguments), ports);
+    }
+
+    private static RunningQuickstart launch(ProcessBuilder command, Ports ports)
+            throws IOException, InterruptedException {
+        Process launcher =
+                command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         CompletableFuture<Matcher> ready = new CompletableFuture<>();
         List<String> output = new CopyOnWriteArrayList<>();
         // Not a virtual thread: reading a pipe holds the carrier, and two would leave none to others on two cores.
@@ -90,6 +104,13 @@ public final class RunningQuickstart implements AutoCloseable {
             launcher.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS);
             throw new IOException("the quickstart did not come up", e);
         }
+    }
+
+    private static ProcessBuilder command(Path dataDirectory, Ports ports, String... extraArguments) {
+        ProcessBuilder command =
+                command("--no-build", "--data-dir", dataDirectory.toString(), "--port-offset", "" + ports.offset());
+        command.command().addAll(List.of(extraArguments));
+        return command;
     }
 
     /** The script with these arguments, to be started. */

@@ -46,8 +46,7 @@ class RegionalDeploymentIT {
     @BeforeAll
     void start(@TempDir(factory = FolderInMemory.class) Path given) throws Exception {
         folder = given;
-        quickstart = RunningQuickstart.start(
-                folder.resolve("data"), RunningQuickstart.freePorts(), "--regions", "2", "--no-database");
+        quickstart = RunningQuickstart.startTwoRegions(folder.resolve("data"), "--no-database");
         control = quickstart.control();
         deployments = new DeploymentControl(control);
         await("the gateways keep up with the load").atMost(WARM_UP_TIMEOUT).until(this::keepsUpWithLoad);

@@ -39,7 +39,7 @@ class RegionsIT {
 
     @BeforeAll
     void start(@TempDir(factory = FolderInMemory.class) Path folder) throws Exception {
-        quickstart = RunningQuickstart.start(folder.resolve("data"), RunningQuickstart.freePorts(), "--regions", "2");
+        quickstart = RunningQuickstart.startTwoRegions(folder.resolve("data"));
         control = quickstart.control();
         deployments = new DeploymentControl(control);
     }
