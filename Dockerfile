@@ -8,7 +8,8 @@ ARG POSTGRES_IMAGE=postgres:18-trixie
 FROM ${JDK_IMAGE} AS sources
 WORKDIR /context
 COPY . ./
-RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main docs/openapi.yaml /source
+RUN mkdir /source && cp -a --parents mvnw .mvn pom.xml */pom.xml */*/pom.xml */src/main platform/*/src/main \
+    docs/openapi.yaml /source
 
 FROM ${JDK_IMAGE} AS build
 COPY deploy/images/prepare-base /usr/local/sbin/

@@ -18,16 +18,19 @@
 
   <!-- Those whose tests take longest begin first. -->
   <modules>
+    <module>testing/support</module>
     <module>shared-model</module>
+    <module>platform/web</module>
+    <module>platform/core</module>
     <module>service-discovery</module>
     <module>gateway-service</module>
     <module>node-agent</module>
     <module>failover-service</module>
     <module>health-service</module>
     <module>region-service</module>
-    <module>simulation-tests</module>
+    <module>testing/simulation</module>
     <module>quickstart-launcher</module>
-    <module>end-to-end-tests</module>
+    <module>testing/end-to-end</module>
     <module>benchmarks/spring-cloud-gateway</module>
     <module>benchmarks</module>
   </modules>
@@ -117,6 +120,30 @@
       <dependency>
         <groupId>dev.holdfast</groupId>
         <artifactId>shared-model</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>platform-web</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>platform-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>platform-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>test-support</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
@@ -403,7 +430,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Skipped goals still resolve test dependencies, including the test jar of shared-model, which is not built. -->
+    <!-- Skipped goals still resolve test dependencies, including the test jars, which are not built. -->
     <profile>
       <id>no-tests</id>
       <activation>

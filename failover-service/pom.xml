@@ -13,19 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>shared-model</artifactId>
+      <artifactId>platform-core</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>service-discovery</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webmvc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springdoc</groupId>
-      <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
     </dependency>
     <dependency>
       <groupId>dnsjava</groupId>
@@ -50,6 +42,22 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>shared-model</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>platform-core</artifactId>
+      <type>test-jar</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>test-support</artifactId>
       <type>test-jar</type>
     </dependency>
     <dependency>

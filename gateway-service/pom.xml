@@ -17,6 +17,16 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
+      <artifactId>platform-core</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.holdfast</groupId>
+          <artifactId>platform-web</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
       <artifactId>service-discovery</artifactId>
     </dependency>
     <dependency>
@@ -58,6 +68,22 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>shared-model</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>platform-core</artifactId>
+      <type>test-jar</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>test-support</artifactId>
       <type>test-jar</type>
     </dependency>
     <dependency>

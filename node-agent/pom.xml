@@ -13,22 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>shared-model</artifactId>
-      <exclusions>
-        <!-- An agent has no part in the cluster-state store; of the database libraries it keeps the driver. -->
-        <exclusion>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-data-jpa</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-flyway</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-database-postgresql</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>platform-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
     </dependency>
     <!-- The driver's classes carry these annotations; the compiler warns when it can't read them. -->
     <dependency>
@@ -36,14 +25,6 @@
       <artifactId>checker-qual</artifactId>
       <version>${checker-qual.version}</version>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webmvc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springdoc</groupId>
-      <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
     </dependency>
 
     <!-- Keeps a few sessions with the node's own server. Unlike other pools it says at once that the server is down. -->
@@ -68,6 +49,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>test-support</artifactId>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

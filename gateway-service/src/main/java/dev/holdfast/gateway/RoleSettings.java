@@ -1,7 +1,7 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.routing.RegionalGateways;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

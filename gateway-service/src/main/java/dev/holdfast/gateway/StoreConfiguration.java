@@ -1,6 +1,6 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.store.postgres.PostgresStoreAutoConfiguration;
+import dev.holdfast.platform.store.postgres.PostgresStoreAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;

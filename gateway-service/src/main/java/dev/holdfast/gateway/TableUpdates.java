@@ -9,7 +9,7 @@ import dev.holdfast.gateway.routing.CurrentTable;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.snapshot.SnapshotFile.Snapshot;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

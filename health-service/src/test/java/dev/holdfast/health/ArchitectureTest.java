@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.architecture.HouseRules;
+import dev.holdfast.testing.HouseRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.health", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {

@@ -11,7 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.architecture.HouseRules;
+import dev.holdfast.testing.HouseRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.agent", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -50,7 +50,7 @@ class ArchitectureTest {
     static final ArchRule theStoreIsNoneOfItsBusiness = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.holdfast.model.store..", "dev.holdfast.store..", "jakarta.persistence..");
+            .resideInAnyPackage("dev.holdfast.platform.store..", "jakarta.persistence..");
 
     @ArchTest
     static final ArchRule servicesNeverUseOneAnother = HouseRules.importsNoOtherServiceThan("agent");

@@ -16,7 +16,6 @@ import dev.holdfast.model.replication.Reign;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.Servicing;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
@@ -78,13 +77,12 @@ public record PrimaryView(
     }
 
     /** The primary as {@code view} has it. */
-    public static PrimaryView of(StateView view, ClusterPrimary primary) {
-        return of(view, primary, List.of());
+    public static PrimaryView of(Optional<PauseEverywhere> everywhere, ClusterPrimary primary) {
+        return of(everywhere, primary, List.of());
     }
 
     /** Returns the view for the response to a request that has side effects. */
-    public static PrimaryView of(StateView view, ClusterPrimary primary, List<String> warnings) {
-        Optional<PauseEverywhere> everywhere = view.pauseEverywhere();
+    public static PrimaryView of(Optional<PauseEverywhere> everywhere, ClusterPrimary primary, List<String> warnings) {
         PrimaryRecord record = primary.record();
         return new PrimaryView(
                 primary.cluster(),
@@ -108,12 +106,12 @@ public record PrimaryView(
                 primary.scheduled(),
                 primary.hooks().runs(),
                 warnings,
-                version(view, primary));
+                version(everywhere, primary));
     }
 
     /** Of all that the view of this primary shows. */
-    public static Revision version(StateView view, ClusterPrimary primary) {
-        return view.pauseEverywhere()
+    public static Revision version(Optional<PauseEverywhere> everywhere, ClusterPrimary primary) {
+        return everywhere
                 .map(PauseEverywhere::version)
                 .filter(pause -> pause.isAfter(primary.version()))
                 .orElse(primary.version());

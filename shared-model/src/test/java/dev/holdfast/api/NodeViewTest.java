@@ -3,10 +3,10 @@ package dev.holdfast.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.store.StoreFixtures;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

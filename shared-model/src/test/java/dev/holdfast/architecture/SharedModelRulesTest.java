@@ -1,7 +1,6 @@
 package dev.holdfast.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -12,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.holdfast.testing.HouseRules;
 
 @AnalyzeClasses(packages = "dev.holdfast", importOptions = HouseRules.MainClasses.class)
 class SharedModelRulesTest {
@@ -52,8 +52,6 @@ class SharedModelRulesTest {
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                     "dev.holdfast.api..",
-                    "dev.holdfast.store..",
-                    "dev.holdfast.web..",
                     "org.springframework..",
                     "jakarta.persistence..",
                     "org.hibernate.annotations..",
@@ -66,8 +64,6 @@ class SharedModelRulesTest {
             .and(DescribedPredicate.not(HouseRules.WIRING))
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                    "dev.holdfast.store..",
-                    "dev.holdfast.web..",
                     "jakarta.persistence..",
                     "org.hibernate.annotations..",
                     "org.springframework.data..",
@@ -92,19 +88,6 @@ class SharedModelRulesTest {
             .haveNameMatching("(is|get)[A-Z].*");
 
     @ArchTest
-    static final ArchRule theAdapterShowsOnlyItsWiring = classes()
-            .that()
-            .resideInAPackage("dev.holdfast.store.postgres")
-            .and()
-            .areTopLevelClasses()
-            .and()
-            .doNotHaveSimpleName("PostgresStoreAutoConfiguration")
-            .and()
-            .doNotHaveSimpleName("StoreProperties")
-            .should()
-            .notBePublic();
-
-    @ArchTest
     static final ArchRule noCycles =
-            slices().matching("dev.holdfast.(model|api|store|web)..").should().beFreeOfCycles();
+            slices().matching("dev.holdfast.(model|api|client)..").should().beFreeOfCycles();
 }

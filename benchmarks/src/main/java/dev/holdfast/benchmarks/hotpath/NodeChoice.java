@@ -8,7 +8,7 @@ import dev.holdfast.gateway.balancing.Tried;
 import dev.holdfast.gateway.ejection.Ejections;
 import dev.holdfast.gateway.routing.CurrentTable;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.BalancingPolicy;
 import dev.holdfast.model.topology.Cluster;

@@ -2,7 +2,7 @@ package dev.holdfast.benchmarks.routes;
 
 import dev.holdfast.benchmarks.alone.OtherServices;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;

@@ -8,7 +8,7 @@ import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.BalancingPolicy;

@@ -1,7 +1,8 @@
 package dev.holdfast.failover.client;
 
+import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.client.CallFailures;
-import dev.holdfast.web.Idempotency;
+import dev.holdfast.platform.write.Idempotency;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -54,7 +55,7 @@ public record HookCall(String url, Optional<String> authorization, String key, M
             return calls.within(timeout)
                     .post()
                     .uri(URI.create(url))
-                    .header(Idempotency.KEY_HEADER, key)
+                    .header(WriteRequest.IDEMPOTENCY_KEY_HEADER, key)
                     .headers(headers ->
                             authorization.ifPresent(secret -> headers.set(HttpHeaders.AUTHORIZATION, secret)))
                     .contentType(MediaType.APPLICATION_JSON)

@@ -1,10 +1,11 @@
 package dev.holdfast.failover.client;
 
+import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.operation.Action;
 import dev.holdfast.failover.operation.Evidence.RestartAnswer;
 import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.web.Idempotency;
+import dev.holdfast.platform.write.Idempotency;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -47,7 +48,7 @@ public final class RestartHooks {
             return clients.apply(order.hook().timeout())
                     .post()
                     .uri(URI.create(url))
-                    .header(Idempotency.KEY_HEADER, operation + "-" + order.node())
+                    .header(WriteRequest.IDEMPOTENCY_KEY_HEADER, operation + "-" + order.node())
                     .headers(headers -> order.hook()
                             .authorization()
                             .ifPresent(secret -> headers.set(HttpHeaders.AUTHORIZATION, secret)))

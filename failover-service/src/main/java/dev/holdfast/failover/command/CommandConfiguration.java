@@ -1,8 +1,8 @@
 package dev.holdfast.failover.command;
 
 import dev.holdfast.failover.operation.Limits;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.web.Idempotency;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.write.Idempotency;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -3,10 +3,10 @@ package dev.holdfast.failover.command;
 import dev.holdfast.api.OperationView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.web.Idempotency;
-import dev.holdfast.web.WriteRequest;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.write.Idempotency;
+import dev.holdfast.platform.web.WriteRequest;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,7 +40,7 @@ final class OperationAnswers {
                     .body(rehearsedView.apply(rehearsed));
         }
         return store.change(
-                tx -> idempotency.once(tx, request.idempotent(Optional.of(body)), () -> answer(change.apply(tx))));
+                tx -> idempotency.once(tx, Idempotency.Request.of(request, Optional.of(body)), () -> answer(change.apply(tx))));
     }
 
     private static ResponseEntity<OperationView> answer(Operation operation) {

@@ -15,9 +15,9 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -53,7 +53,7 @@ public final class OperationDesk {
 
     /** Starts the operation; a runner takes it up as soon as the change is committed. */
     public Operation start(StateChange change, ClusterId cluster, OperationOrder order, String caller) {
-        ClusterState.Members members = ClusterState.Members.of(change, cluster)
+        ClusterState.Members members = change.clusterSnapshot(cluster)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "There is no cluster " + cluster + "."));
         requireNoOther(change, cluster);
@@ -115,7 +115,7 @@ public final class OperationDesk {
                 now,
                 trigger,
                 operation,
-                ClusterState.Members.of(change, operation.cluster()),
+                change.clusterSnapshot(operation.cluster()),
                 List.of(),
                 Evidence.NONE,
                 limits));

@@ -3,7 +3,7 @@ package dev.holdfast.failover.driver;
 import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.Order;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Map;

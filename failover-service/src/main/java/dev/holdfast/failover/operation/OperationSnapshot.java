@@ -1,7 +1,7 @@
 package dev.holdfast.failover.operation;
 
 import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.operation.OperationStep;
 import dev.holdfast.model.operation.StepState;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Servicing;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 

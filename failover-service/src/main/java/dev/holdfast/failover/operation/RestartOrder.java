@@ -1,6 +1,6 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import dev.holdfast.failover.operation.OperationPlan.Ready;
 import dev.holdfast.failover.operation.OperationPlan.Refused;
 import dev.holdfast.model.operation.OperationStep;
 import dev.holdfast.model.operation.OperationType;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.operation;
 
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodePhase;

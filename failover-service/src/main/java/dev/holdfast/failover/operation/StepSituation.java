@@ -5,7 +5,7 @@ import dev.holdfast.model.operation.OperationStep;
 import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.operation.StepState;
 import dev.holdfast.model.replication.Servicing;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;

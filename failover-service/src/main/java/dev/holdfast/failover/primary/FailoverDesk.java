@@ -21,10 +21,10 @@ import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.Refusal;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
@@ -70,7 +70,7 @@ public final class FailoverDesk {
 
     /** The cluster; a problem when there is none, or none whose primary is kept. */
     static ClusterState.Members replicated(StateView view, ClusterId cluster) {
-        ClusterState.Members members = ClusterState.Members.of(view, cluster)
+        ClusterState.Members members = view.clusterSnapshot(cluster)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "There is no cluster " + cluster + "."));
         if (members.cluster().settings().failover().isEmpty()) {
@@ -353,7 +353,7 @@ public final class FailoverDesk {
             ClusterState.Members members = replicated(view, cluster);
             PrimaryFacts facts = PrimaryFacts.of(view, members, reports(members, answers));
             return members.primary()
-                    .map(primary -> explain(PrimaryView.of(view, primary), facts, primary, answers))
+                    .map(primary -> explain(PrimaryView.of(view.pauseEverywhere(), primary), facts, primary, answers))
                     .orElseGet(() -> waiting(facts, answers));
         });
     }

@@ -9,8 +9,8 @@ import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.Handover;
 import dev.holdfast.model.replication.HookRun;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
 
 /** Has the hooks of one cluster called that are stored as due, and stores how that went. Used by one thread. */
 final class HookKeeping implements AutoCloseable {

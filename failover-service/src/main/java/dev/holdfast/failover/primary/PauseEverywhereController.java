@@ -6,11 +6,11 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PauseEverywhere;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.web.Caller;
-import dev.holdfast.web.Idempotency;
-import dev.holdfast.web.WriteRequest;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.write.Idempotency;
+import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -98,7 +98,7 @@ class PauseEverywhereController {
                     .body(PauseView.of(rehearsed));
         }
         return store.change(
-                change -> idempotency.once(change, write.idempotent(body), () -> answer(checked.apply(change))));
+                change -> idempotency.once(change, Idempotency.Request.of(write, body), () -> answer(checked.apply(change))));
     }
 
     private static ResponseEntity<PauseView> answer(Optional<PauseEverywhere> pause) {

@@ -5,12 +5,12 @@ import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.web.Idempotency;
-import dev.holdfast.web.ProblemWriter;
-import dev.holdfast.web.WriteRequest;
+import dev.holdfast.platform.write.Idempotency;
+import dev.holdfast.platform.web.ProblemWriter;
+import dev.holdfast.platform.web.WriteRequest;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,15 +43,15 @@ final class PrimaryAnswers {
         Function<StateChange, Answer> checked = change -> {
             ClusterPrimary current = FailoverDesk.primary(change, cluster);
             write.preconditions()
-                    .require("the primary of " + cluster, Optional.of(PrimaryView.version(change, current)));
+                    .require("the primary of " + cluster, Optional.of(PrimaryView.version(change.pauseEverywhere(), current)));
             FailoverDesk.Outcome outcome = work.apply(change);
-            return new Answer(PrimaryView.of(change, outcome.primary(), outcome.warnings()), outcome.refused());
+            return new Answer(PrimaryView.of(change.pauseEverywhere(), outcome.primary(), outcome.warnings()), outcome.refused());
         };
         if (write.dryRun()) {
             return rehearsed(store.rehearse(checked));
         }
         return store.change(
-                change -> idempotency.once(change, write.idempotent(body), () -> answer(checked.apply(change))));
+                change -> idempotency.once(change, Idempotency.Request.of(write, body), () -> answer(checked.apply(change))));
     }
 
     private record Answer(PrimaryView primary, Optional<Refusal> refused) {}

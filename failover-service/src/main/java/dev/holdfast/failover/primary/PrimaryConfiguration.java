@@ -1,8 +1,8 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.web.Idempotency;
-import dev.holdfast.web.ProblemWriter;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.write.Idempotency;
+import dev.holdfast.platform.web.ProblemWriter;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -4,7 +4,7 @@ import dev.holdfast.api.PrimaryView;
 import dev.holdfast.api.ReplicationView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.failover.promotion.FailoverReadiness;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -36,7 +36,7 @@ class PrimaryController {
     @Operation(operationId = "getPrimaryState", summary = "Get primary state")
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = PrimaryView.class)))
     ResponseEntity<PrimaryView> primary(@PathVariable ClusterId id) {
-        PrimaryView primary = store.read(view -> PrimaryView.of(view, FailoverDesk.primary(view, id)));
+        PrimaryView primary = store.read(view -> PrimaryView.of(view.pauseEverywhere(), FailoverDesk.primary(view, id)));
         return ResponseEntity.ok().eTag(VersionTag.of(primary.version())).body(primary);
     }
 

@@ -14,7 +14,7 @@ import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.model.store.StateChange;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.ClusterId;
 import java.util.HashMap;
 import java.util.List;

@@ -11,10 +11,10 @@ import dev.holdfast.failover.promotion.Order;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import java.time.Instant;
@@ -110,7 +110,7 @@ final class PrimaryKeeper implements AutoCloseable {
         Keeping keeping = decide(stored.get(), facts.knowing(verification, hasLooked(known.members(), stored.get())));
         if (keeping.changes()) {
             Optional<Keeping> persisted = store.change(change -> change.primary(cluster)
-                    .flatMap(current -> ClusterState.Members.of(change, cluster).map(newest -> {
+                    .flatMap(current -> change.clusterSnapshot(cluster).map(newest -> {
                         Keeping again = decide(
                                 current, facts(change, newest).knowing(verification, hasLooked(newest, current)));
                         if (again.changes()) {
@@ -171,7 +171,7 @@ final class PrimaryKeeper implements AutoCloseable {
             case Appointment.Start ignored -> give(appointment.order().stream().toList());
             case Appointment.Appoint ignored ->
                 store.change(change -> {
-                    Optional<ClusterState.Members> newest = ClusterState.Members.of(change, cluster);
+                    Optional<ClusterState.Members> newest = change.clusterSnapshot(cluster);
                     if (newest.isPresent()
                             && change.primary(cluster).isEmpty()
                             && facts(change, newest.get()).appointment() instanceof Appointment.Appoint appoint) {

@@ -5,11 +5,11 @@ import dev.holdfast.failover.agent.Addresses;
 import dev.holdfast.failover.agent.AgentSurvey;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.web.Caller;
-import dev.holdfast.web.WriteRequest;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class ReloadController {
         Function<StateChange, Addresses> told = change -> {
             Addresses addresses = Addresses.of(FailoverDesk.servers(change, id).nodes());
             ClusterPrimary primary = FailoverDesk.primary(change, id);
-            write.preconditions().require("the primary of " + id, Optional.of(PrimaryView.version(change, primary)));
+            write.preconditions().require("the primary of " + id, Optional.of(PrimaryView.version(change.pauseEverywhere(), primary)));
             PrimaryJournal.told(
                     change,
                     primary,

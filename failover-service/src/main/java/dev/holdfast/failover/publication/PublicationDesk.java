@@ -8,8 +8,8 @@ import dev.holdfast.failover.publication.plan.PublicationStep;
 import dev.holdfast.failover.publication.plan.Stamp;
 import dev.holdfast.failover.publication.plan.Standing;
 import dev.holdfast.model.routing.RegionsOff;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class PublicationDesk {
     /** Asks every place now and changes nothing; a problem when there is no such cluster. */
     public PublicationView look(ClusterId cluster) {
         Known known = store.read(view -> {
-            ClusterState.Members members = ClusterState.Members.of(view, cluster)
+            ClusterState.Members members = view.clusterSnapshot(cluster)
                     .orElseThrow(() -> new ProblemException(
                             ProblemCode.CLUSTER_NOT_FOUND, "There is no cluster " + cluster + "."));
             Optional<Endpoints> endpoints = members.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE

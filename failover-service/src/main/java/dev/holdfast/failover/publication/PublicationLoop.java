@@ -1,9 +1,9 @@
 package dev.holdfast.failover.publication;
 
 import dev.holdfast.failover.publication.plan.Endpoints;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
 import java.time.Duration;

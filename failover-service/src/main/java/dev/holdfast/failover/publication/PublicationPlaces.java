@@ -1,6 +1,6 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import java.util.List;
 
 /** Knows the places where a cluster is to be published. */

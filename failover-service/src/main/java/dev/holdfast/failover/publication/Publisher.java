@@ -5,7 +5,7 @@ import dev.holdfast.failover.publication.plan.Endpoints;
 import dev.holdfast.failover.publication.plan.PublicationStep;
 import dev.holdfast.failover.publication.plan.Standing;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;

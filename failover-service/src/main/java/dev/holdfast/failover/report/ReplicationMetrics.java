@@ -1,6 +1,6 @@
 package dev.holdfast.failover.report;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;

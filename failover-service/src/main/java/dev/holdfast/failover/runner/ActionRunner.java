@@ -14,7 +14,7 @@ import dev.holdfast.failover.operation.Evidence.RestartAnswer;
 import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.store.StoreException;
+import dev.holdfast.platform.store.StoreException;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.runner;
 
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -11,14 +11,14 @@ import dev.holdfast.failover.operation.Trigger;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.LeaseLostException;
-import dev.holdfast.model.store.Leases;
-import dev.holdfast.model.store.StaleVersionException;
-import dev.holdfast.model.store.StateView;
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.StaleVersionException;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -232,7 +232,7 @@ public final class OperationRunner {
                 watch.watchedSince(now),
                 new Trigger.Tick(),
                 operation,
-                ClusterState.Members.of(view, operation.cluster()),
+                view.clusterSnapshot(operation.cluster()),
                 actions.gatewayAddresses(),
                 watch.evidence(),
                 limits);

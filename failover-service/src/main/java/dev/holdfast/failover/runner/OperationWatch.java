@@ -3,7 +3,7 @@ package dev.holdfast.failover.runner;
 import dev.holdfast.failover.operation.Evidence;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.store.Lease;
+import dev.holdfast.platform.store.Lease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

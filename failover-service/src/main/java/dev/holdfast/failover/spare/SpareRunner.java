@@ -7,11 +7,11 @@ import dev.holdfast.failover.primary.PrimaryTimings;
 import dev.holdfast.failover.webhook.ServiceCalls;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
@@ -99,7 +99,7 @@ public final class SpareRunner implements PrimaryLoop.Alongside {
             services.computeIfAbsent(cluster, id -> service(id, wake)).tick(members, snapshot);
         }
         if (SpareDecider.decide(knowingAnswers(snapshot)).changes()) {
-            store.<List<SpareDecision.Event>>change(change -> ClusterState.Members.of(change, cluster)
+            store.<List<SpareDecision.Event>>change(change -> change.clusterSnapshot(cluster)
                             .filter(newest -> hasSpares(newest.cluster()))
                             .map(newest -> decided(change, newest))
                             .orElse(List.of()))

@@ -9,7 +9,7 @@ import dev.holdfast.model.replication.SpareWork.Rejoin;
 import dev.holdfast.model.replication.SpareWork.Step;
 import dev.holdfast.model.replication.SpareWork.Takeover;
 import dev.holdfast.model.replication.WebhookSettings;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;

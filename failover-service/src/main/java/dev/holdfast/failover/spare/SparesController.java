@@ -10,14 +10,14 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.PauseEverywhere;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.web.Caller;
-import dev.holdfast.web.Idempotency;
-import dev.holdfast.web.WriteRequest;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.write.Idempotency;
+import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -104,7 +104,7 @@ class SparesController {
                     .header(WriteRequest.DRY_RUN_HEADER, "true")
                     .body(store.rehearse(checked).getBody());
         }
-        return store.change(change -> idempotency.once(change, write.idempotent(body), () -> checked.apply(change)));
+        return store.change(change -> idempotency.once(change, Idempotency.Request.of(write, body), () -> checked.apply(change)));
     }
 
     private static ResponseEntity<SparesView> answer(StateView view, ClusterId id) {
@@ -121,7 +121,7 @@ class SparesController {
 
     /** A problem when there is no such cluster, or it has no spares. */
     private static SpareSnapshot snapshot(StateView view, ClusterId id) {
-        ClusterState.Members members = ClusterState.Members.of(view, id)
+        ClusterState.Members members = view.clusterSnapshot(id)
                 .orElseThrow(
                         () -> new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "There is no cluster " + id + "."));
         return SpareRunner.snapshot(members, view.now(), view.pauseEverywhere().isPresent())

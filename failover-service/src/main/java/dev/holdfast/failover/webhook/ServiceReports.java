@@ -12,7 +12,7 @@ import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;

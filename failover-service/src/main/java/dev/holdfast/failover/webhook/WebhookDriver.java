@@ -7,7 +7,7 @@ import dev.holdfast.failover.promotion.Order;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.WebhookSettings;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;

@@ -26,7 +26,7 @@ import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Servicing;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Endpoint;

@@ -12,7 +12,7 @@ import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;

@@ -10,8 +10,8 @@ import dev.holdfast.failover.hook.DueHooks;
 import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.Lease;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.Lease;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -88,6 +88,6 @@ class LeaseKeepingTest {
 
     private PrimaryKeeper.Known known() {
         return world.store.read(view -> new PrimaryKeeper.Known(
-                view.now(), Optional.empty(), ClusterState.Members.of(view, DB).orElseThrow(), view.primary(DB)));
+                view.now(), Optional.empty(), view.clusterSnapshot(DB).orElseThrow(), view.primary(DB)));
     }
 }

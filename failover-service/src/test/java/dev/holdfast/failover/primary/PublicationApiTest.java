@@ -9,7 +9,7 @@ import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.store.StoreFixtures;
+import dev.holdfast.model.StoreFixtures;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

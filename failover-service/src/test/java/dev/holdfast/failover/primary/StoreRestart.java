@@ -1,6 +1,6 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.SQLTransientConnectionException;

@@ -9,7 +9,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

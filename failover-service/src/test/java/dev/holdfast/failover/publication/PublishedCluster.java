@@ -15,8 +15,8 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Refusal;
 import dev.holdfast.model.replication.Reign;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -28,7 +28,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.store.StoreFixtures;
+import dev.holdfast.model.StoreFixtures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,7 +160,7 @@ public final class PublishedCluster {
     }
 
     ClusterState.Members members() {
-        return store.read(view -> ClusterState.Members.of(view, ORDERS).orElseThrow());
+        return store.read(view -> view.clusterSnapshot(ORDERS).orElseThrow());
     }
 
     /** What the journal tells of publishing, oldest first. */

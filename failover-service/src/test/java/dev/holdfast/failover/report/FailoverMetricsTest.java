@@ -10,11 +10,11 @@ import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Servicing;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.store.StoreFixtures;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.List;
@@ -69,7 +69,7 @@ class FailoverMetricsTest {
             return change.put(StoreFixtures.node("b", "db", "eu", "a"));
         });
         ClusterState.Members members = store.<Optional<ClusterState.Members>>read(
-                        view -> ClusterState.Members.of(view, DB))
+                        view -> view.clusterSnapshot(DB))
                 .orElseThrow();
         metrics.lag(members, Map.of(B, 4096L));
         assertThat(registry.get("holdfast.replication.lag")

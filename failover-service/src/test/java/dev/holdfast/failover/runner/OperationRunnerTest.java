@@ -13,7 +13,7 @@ import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.operation.OperationStep;
 import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.operation.StepState;
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.model.topology.AdminState;
 import java.time.Duration;
 import java.time.Instant;

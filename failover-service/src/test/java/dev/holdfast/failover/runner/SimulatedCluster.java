@@ -31,8 +31,8 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.StateChange;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -45,7 +45,7 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.RestartHook;
 import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.time.Duration;
@@ -290,7 +290,7 @@ public final class SimulatedCluster {
     /** No more nodes out than allowed, and those of one zone; a node is never restarted while it may have requests. */
     private void requireInvariants() {
         ClusterState.Members members =
-                store.read(view -> ClusterState.Members.of(view, SHOP)).orElseThrow();
+                store.read(view -> view.clusterSnapshot(SHOP)).orElseThrow();
         List<Node> out = members.nodes().stream()
                 .filter(node -> node.adminState() != AdminState.ENABLED)
                 .toList();
@@ -368,7 +368,7 @@ public final class SimulatedCluster {
                     throw new HttpClientErrorException(HttpStatus.PRECONDITION_FAILED);
                 }
                 ClusterState.Members members =
-                        ClusterState.Members.of(change, SHOP).orElseThrow();
+                        change.clusterSnapshot(SHOP).orElseThrow();
                 if (request.adminState() != AdminState.ENABLED && !force) {
                     requireSpared(members, node);
                     if (members.isLastInService(node)) {
@@ -377,7 +377,7 @@ public final class SimulatedCluster {
                 }
                 Node changed = administer(change, id, request.adminState());
                 return NodeView.of(
-                        changed, ClusterState.Members.of(change, SHOP).orElseThrow());
+                        changed, change.clusterSnapshot(SHOP).orElseThrow());
             });
         }
     }

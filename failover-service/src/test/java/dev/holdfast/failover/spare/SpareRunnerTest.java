@@ -10,8 +10,8 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.PauseEverywhere;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -19,8 +19,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.SynchronisationHook;
-import dev.holdfast.store.StoreFixtures;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +85,7 @@ class SpareRunnerTest {
     }
 
     private ClusterState.Members members() {
-        return store.<Optional<ClusterState.Members>>read(view -> ClusterState.Members.of(view, SHOP))
+        return store.<Optional<ClusterState.Members>>read(view -> view.clusterSnapshot(SHOP))
                 .orElseThrow();
     }
 

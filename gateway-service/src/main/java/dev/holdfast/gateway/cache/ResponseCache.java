@@ -9,7 +9,7 @@ import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.Forwarding;
 import dev.holdfast.gateway.stage.Stage;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.CacheSettings;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;

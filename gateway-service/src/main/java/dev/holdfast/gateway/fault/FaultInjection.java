@@ -3,7 +3,7 @@ package dev.holdfast.gateway.fault;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.Forwarding;
 import dev.holdfast.gateway.stage.Stage;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 
 /** Holds the routing table in force. One thread updates it, any thread reads it. */
 public final class CurrentTable {

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.routing;
 
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterState.Members;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.Members;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;

@@ -3,7 +3,7 @@ package dev.holdfast.gateway.routing;
 import static java.util.Comparator.naturalOrder;
 
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.snapshot;
 
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterState.Members;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.Members;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import java.io.BufferedOutputStream;

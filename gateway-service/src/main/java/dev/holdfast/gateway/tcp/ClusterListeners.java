@@ -8,7 +8,7 @@ import dev.holdfast.gateway.tcp.route.ReadOnlyRoute;
 import dev.holdfast.gateway.tcp.route.ReadWriteRoute;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.model.replication.PostgresSettings.Listeners;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;

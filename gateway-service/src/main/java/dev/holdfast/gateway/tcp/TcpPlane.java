@@ -5,7 +5,7 @@ import dev.holdfast.gateway.tcp.route.ListenerPlan;
 import dev.holdfast.gateway.tcp.route.ListenerPlan.Unserved;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.model.replication.PostgresSettings.Listeners;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;

@@ -10,7 +10,7 @@ import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RegionsOff;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.BalancingPolicy;

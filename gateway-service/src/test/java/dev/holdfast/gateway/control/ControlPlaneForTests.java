@@ -3,7 +3,7 @@ package dev.holdfast.gateway.control;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.gateway.GatewayConfiguration;
 import dev.holdfast.gateway.activity.NodeActivity;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.platform.store.ClusterStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dev.holdfast.gateway.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.openapi.OpenApiDocument;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.control;
 
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.InstantSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -16,7 +16,7 @@ import dev.holdfast.model.replication.SpareWork;
 import dev.holdfast.model.replication.Synchronous;
 import dev.holdfast.model.routing.RegionsOff;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.Cluster;

@@ -5,7 +5,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.WebhookSettings;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.Cluster;

@@ -1,6 +1,6 @@
 package dev.holdfast.health.dependency;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.HealthCheck;
 import java.time.Duration;

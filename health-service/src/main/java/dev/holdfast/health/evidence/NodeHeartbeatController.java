@@ -2,8 +2,8 @@ package dev.holdfast.health.evidence;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.NodeHeartbeats;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.NodeId;
 import io.swagger.v3.oas.annotations.Operation;

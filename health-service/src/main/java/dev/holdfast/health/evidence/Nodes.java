@@ -2,7 +2,7 @@ package dev.holdfast.health.evidence;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;

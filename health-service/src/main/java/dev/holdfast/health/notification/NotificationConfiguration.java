@@ -2,8 +2,8 @@ package dev.holdfast.health.notification;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.observer.ObserverSettings;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Leases;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Leases;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpClient;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.holdfast.health.notification;
 
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.LeaseLostException;
-import dev.holdfast.model.store.Leases;
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

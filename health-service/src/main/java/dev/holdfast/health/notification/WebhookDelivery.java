@@ -4,8 +4,8 @@ import dev.holdfast.health.notification.NotificationSettings.Webhook;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
 import dev.holdfast.model.topology.Node;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -75,7 +75,7 @@ final class WebhookDelivery {
     }
 
     /**
-     * Delivers what there is, until there is no more or a delivery fails. Throws a {@link dev.holdfast.model.store.LeaseLostException} as soon as
+     * Delivers what there is, until there is no more or a delivery fails. Throws a {@link dev.holdfast.platform.store.LeaseLostException} as soon as
      * another replica has the lease.
      *
      * @param renewal asked before each attempt, so that the lease need outlast one attempt only

@@ -17,7 +17,7 @@ import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;

@@ -2,9 +2,9 @@ package dev.holdfast.health.observer;
 
 import dev.holdfast.health.probe.NettyProber;
 import dev.holdfast.health.probe.Prober;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.NodeHeartbeats;
-import dev.holdfast.model.store.ObserverRegistry;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.NodeHeartbeats;
+import dev.holdfast.platform.store.ObserverRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.SplittableRandom;

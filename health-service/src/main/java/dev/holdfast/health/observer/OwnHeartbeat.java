@@ -2,10 +2,10 @@ package dev.holdfast.health.observer;
 
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.model.store.NodeHeartbeats;
-import dev.holdfast.model.store.NodeHeartbeats.Beat;
-import dev.holdfast.model.store.ObserverRegistry;
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.platform.store.NodeHeartbeats;
+import dev.holdfast.platform.store.NodeHeartbeats.Beat;
+import dev.holdfast.platform.store.ObserverRegistry;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.List;

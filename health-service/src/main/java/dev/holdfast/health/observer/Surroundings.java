@@ -1,8 +1,8 @@
 package dev.holdfast.health.observer;
 
 import dev.holdfast.health.probe.Prober;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.ObserverRegistry;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ObserverRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;

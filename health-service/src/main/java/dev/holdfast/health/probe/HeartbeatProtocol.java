@@ -1,8 +1,8 @@
 package dev.holdfast.health.probe;
 
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.store.NodeHeartbeats.Beat;
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.platform.store.NodeHeartbeats.Beat;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.model.topology.HeartbeatCheck;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.holdfast.health.probe;
 
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.store.NodeHeartbeats.Beat;
+import dev.holdfast.platform.store.NodeHeartbeats.Beat;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.HealthCheck;

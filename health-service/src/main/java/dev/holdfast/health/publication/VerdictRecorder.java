@@ -9,7 +9,7 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.store.StateChange;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.Node;
 import java.util.LinkedHashMap;
 import java.util.List;

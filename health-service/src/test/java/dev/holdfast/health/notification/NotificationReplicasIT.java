@@ -1,5 +1,6 @@
 package dev.holdfast.health.notification;
 
+import java.util.Collection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,11 +10,11 @@ import dev.holdfast.health.notification.NotificationSettings.Webhook;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.Leases;
-import dev.holdfast.store.postgres.PostgresForTests;
-import dev.holdfast.store.postgres.StoreOnPostgres;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.postgres.PostgresForTests;
+import dev.holdfast.platform.store.postgres.StoreOnPostgres;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -101,6 +102,16 @@ class NotificationReplicasIT {
             Optional<Lease> lease = leases.acquire(name, holder, timeToLive);
             granted = lease.isPresent();
             return lease;
+        }
+
+        @Override
+        public List<Lease> acquireAll(Collection<String> names, String holder, Duration timeToLive) {
+            return names.stream().flatMap(name -> acquire(name, holder, timeToLive).stream()).toList();
+        }
+
+        @Override
+        public void releaseAll(Collection<Lease> released) {
+            released.forEach(this::release);
         }
 
         @Override

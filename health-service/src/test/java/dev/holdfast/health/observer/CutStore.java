@@ -1,10 +1,10 @@
 package dev.holdfast.health.observer;
 
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.model.store.StateView;
-import dev.holdfast.model.store.StoreUnavailableException;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.sql.SQLNonTransientConnectionException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

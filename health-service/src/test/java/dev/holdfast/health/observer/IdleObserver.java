@@ -2,7 +2,7 @@ package dev.holdfast.health.observer;
 
 import dev.holdfast.health.isolation.IsolationSettings;
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;

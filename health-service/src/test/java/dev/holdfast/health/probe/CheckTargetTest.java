@@ -8,7 +8,7 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.store.StoreFixtures;
+import dev.holdfast.model.StoreFixtures;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.health.probe.HeartbeatProtocol.Arrival;
 import dev.holdfast.health.probe.HeartbeatProtocol.Heard;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.store.NodeHeartbeats.Beat;
+import dev.holdfast.platform.store.NodeHeartbeats.Beat;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.holdfast.health.publication;
 
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.ObserverRegistry;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ObserverRegistry;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Clock;
 import java.time.Instant;
 

@@ -1,9 +1,9 @@
 package dev.holdfast.health.publication;
 
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.ObserverRegistry;
-import dev.holdfast.store.postgres.PostgresForTests;
-import dev.holdfast.store.postgres.StoreOnPostgres;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ObserverRegistry;
+import dev.holdfast.platform.store.postgres.PostgresForTests;
+import dev.holdfast.platform.store.postgres.StoreOnPostgres;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 

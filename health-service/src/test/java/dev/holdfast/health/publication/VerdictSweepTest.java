@@ -3,8 +3,8 @@ package dev.holdfast.health.publication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.store.StoreFixtures;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

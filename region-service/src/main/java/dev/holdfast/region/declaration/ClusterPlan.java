@@ -2,7 +2,7 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;

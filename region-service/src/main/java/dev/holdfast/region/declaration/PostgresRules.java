@@ -8,7 +8,7 @@ import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.FailoverPolicy.Durability;
 import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.ServerParameters;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;

@@ -2,7 +2,7 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.SpareSettings;

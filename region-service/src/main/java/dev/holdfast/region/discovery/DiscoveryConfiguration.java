@@ -1,9 +1,9 @@
 package dev.holdfast.region.discovery;
 
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.Leases;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.Leases;
 import dev.holdfast.region.kubernetes.KubernetesSettings;
 import java.time.Duration;
 import java.util.UUID;

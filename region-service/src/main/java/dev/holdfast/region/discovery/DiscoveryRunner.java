@@ -2,10 +2,10 @@ package dev.holdfast.region.discovery;
 
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.Lease;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.Lease;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
@@ -99,7 +99,7 @@ final class DiscoveryRunner extends LeasedLoop {
         store.change(change -> {
             change.requireLease(held);
             Optional<DiscoveryDecider.Changes> wanted = change.region(id)
-                    .flatMap(region -> ClusterState.Members.of(change, cluster)
+                    .flatMap(region -> change.clusterSnapshot(cluster)
                             .map(members -> changes(
                                     members,
                                     region,

@@ -4,7 +4,7 @@ import dev.holdfast.api.PrimariesApi;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.client.Replicas;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;

@@ -1,6 +1,6 @@
 package dev.holdfast.region.journal;
 
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -4,7 +4,7 @@ import dev.holdfast.api.JournalEventView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;

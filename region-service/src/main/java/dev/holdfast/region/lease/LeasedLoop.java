@@ -1,8 +1,8 @@
 package dev.holdfast.region.lease;
 
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.LeaseLostException;
-import dev.holdfast.model.store.StoreException;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.StoreException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;

@@ -1,6 +1,6 @@
 package dev.holdfast.region.load;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.RegionPreference;

@@ -1,7 +1,7 @@
 package dev.holdfast.region.matrix;
 
 import dev.holdfast.api.RegionMatrixView;
-import dev.holdfast.model.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.load.TrafficDesk;

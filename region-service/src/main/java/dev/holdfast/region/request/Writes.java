@@ -1,9 +1,9 @@
 package dev.holdfast.region.request;
 
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.web.Idempotency;
-import dev.holdfast.web.WriteRequest;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.write.Idempotency;
+import dev.holdfast.platform.web.WriteRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,7 +37,7 @@ public final class Writes {
     public ResponseEntity<?> perform(
             WriteRequest request, Optional<?> body, Function<? super StateChange, ? extends ResponseEntity<?>> effect) {
         Function<StateChange, ResponseEntity<?>> once =
-                change -> idempotency.once(change, request.idempotent(body), () -> effect.apply(change));
+                change -> idempotency.once(change, Idempotency.Request.of(request, body), () -> effect.apply(change));
         if (!request.dryRun()) {
             ResponseEntity<?> answer = store.change(once);
             listeners.forEach(Runnable::run);

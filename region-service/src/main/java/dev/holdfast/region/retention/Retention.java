@@ -1,8 +1,8 @@
 package dev.holdfast.region.retention;
 
-import dev.holdfast.model.store.Leases;
-import dev.holdfast.model.store.StoreException;
-import dev.holdfast.model.store.StoreRetention;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.StoreException;
+import dev.holdfast.platform.store.StoreRetention;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

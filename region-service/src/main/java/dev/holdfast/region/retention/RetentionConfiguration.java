@@ -1,7 +1,7 @@
 package dev.holdfast.region.retention;
 
-import dev.holdfast.model.store.Leases;
-import dev.holdfast.model.store.StoreRetention;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.StoreRetention;
 import java.time.Duration;
 import java.util.UUID;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

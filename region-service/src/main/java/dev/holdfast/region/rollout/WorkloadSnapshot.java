@@ -10,8 +10,8 @@ import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.deployment.Release;
 import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.deployment.Scaling;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
@@ -162,7 +162,7 @@ public record WorkloadSnapshot(
         return new WorkloadSnapshot(
                 view.now(),
                 cluster,
-                ClusterState.Members.of(view, cluster),
+                view.clusterSnapshot(cluster),
                 view.workloads()
                         .application(cluster)
                         .flatMap(application -> view.workloads()

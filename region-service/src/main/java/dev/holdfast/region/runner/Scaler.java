@@ -9,10 +9,10 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RegionsOff;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
@@ -250,7 +250,7 @@ final class Scaler {
         Map<RegionId, Scale> scales =
                 view.workloads().scalesOf(id).stream().collect(Collectors.toMap(Scale::region, Function.identity()));
         List<Instance> instances = view.workloads().instancesOf(id);
-        Optional<ClusterState.Members> members = ClusterState.Members.of(view, id);
+        Optional<ClusterState.Members> members = view.clusterSnapshot(id);
         List<Scale> changes = new ArrayList<>();
         application
                 .settings()

@@ -6,7 +6,7 @@ import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.store.StateChange;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.rollout.WorkloadDecider;
 import dev.holdfast.region.rollout.WorkloadSnapshot;

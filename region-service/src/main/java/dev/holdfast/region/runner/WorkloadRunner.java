@@ -2,11 +2,11 @@ package dev.holdfast.region.runner;
 
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.Lease;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.Lease;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;

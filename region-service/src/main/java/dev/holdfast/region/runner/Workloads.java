@@ -9,7 +9,7 @@ import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.deployment.Resources;
 import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.region.kubernetes.PodWork;

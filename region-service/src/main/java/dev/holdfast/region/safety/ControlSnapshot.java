@@ -4,7 +4,7 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.routing.SafetyRule;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.RegionId;
 import java.time.Instant;
 import java.util.Collection;

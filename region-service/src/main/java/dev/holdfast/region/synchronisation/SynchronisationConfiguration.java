@@ -1,10 +1,10 @@
 package dev.holdfast.region.synchronisation;
 
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.Leases;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.Leases;
 import java.time.Duration;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;

@@ -1,6 +1,6 @@
 package dev.holdfast.region.synchronisation;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

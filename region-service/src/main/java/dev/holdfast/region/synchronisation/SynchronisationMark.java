@@ -2,9 +2,9 @@ package dev.holdfast.region.synchronisation;
 
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.holdfast.region.synchronisation;
 
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.LeaseLostException;
-import dev.holdfast.model.store.StoreException;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.StoreException;
 import dev.holdfast.region.lease.LeasedLoop;
 import dev.holdfast.region.synchronisation.SynchronisationDecider.Attempt;
 import dev.holdfast.region.synchronisation.SynchronisationDecider.Decision;

@@ -11,9 +11,9 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -31,8 +31,8 @@ import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.kubernetes.Labels;
 import dev.holdfast.region.request.Answers;
 import dev.holdfast.region.request.Documents;
-import dev.holdfast.web.Caller;
-import dev.holdfast.web.Preconditions;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,12 +64,12 @@ final class ClusterTopology {
     }
 
     static ClusterView view(StateView view, Cluster cluster) {
-        ClusterState.Members members = ClusterState.Members.of(view, cluster);
+        ClusterState.Members members = view.clusterSnapshot(cluster);
         return new ClusterView(
                 cluster.id(),
                 declaration(cluster, declared(members.nodes(), undeclared(view, cluster.id(), members.nodes()))),
                 members.nodes().stream().map(node -> NodeView.of(node, members)).toList(),
-                members.primary().map(primary -> PrimaryView.of(view, primary)),
+                members.primary().map(primary -> PrimaryView.of(view.pauseEverywhere(), primary)),
                 cluster.version());
     }
 
@@ -79,7 +79,7 @@ final class ClusterTopology {
         preconditions.require("the cluster " + id, present.map(Cluster::version));
         Violations violations = documents.form(shown);
         ClusterDeclaration declared = withSecrets(shown, present.map(Cluster::settings), violations);
-        Optional<ClusterState.Members> before = present.map(cluster -> ClusterState.Members.of(change, cluster));
+        Optional<ClusterState.Members> before = present.map(cluster -> change.clusterSnapshot(cluster));
         Set<NodeId> undeclared =
                 undeclared(change, id, before.map(ClusterState.Members::nodes).orElse(List.of()));
         ClusterRules.check(id, declared, surroundings(change, declared).withUndeclared(undeclared), violations);

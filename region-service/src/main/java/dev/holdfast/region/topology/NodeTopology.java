@@ -9,9 +9,9 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RegionsOff;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.StateChange;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -29,8 +29,8 @@ import dev.holdfast.region.declaration.TextRules;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.request.Answers;
 import dev.holdfast.region.request.Documents;
-import dev.holdfast.web.Caller;
-import dev.holdfast.web.Preconditions;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +95,7 @@ final class NodeTopology {
                     .ifPresent(missing ->
                             violations.add("cluster", "no cluster " + missing + " is declared; declare it first"));
         }
-        Optional<ClusterState.Members> members = cluster.map(known -> ClusterState.Members.of(change, known));
+        Optional<ClusterState.Members> members = cluster.map(known -> change.clusterSnapshot(known));
         List<Node> peers = members.map(ClusterState.Members::nodes).orElse(List.of());
         Surroundings surroundings =
                 Surroundings.of(change.regions(), List.of(), present.stream().toList());
@@ -211,7 +211,7 @@ final class NodeTopology {
 
     private static ClusterState.Members membersOf(StateView view, Node node) {
         // The store has no node without its cluster.
-        return ClusterState.Members.of(view, node.cluster()).orElseThrow();
+        return view.clusterSnapshot(node.cluster()).orElseThrow();
     }
 
     private static ResponseEntity<?> answer(StateView view, Optional<Node> before, Node node) {

@@ -7,13 +7,13 @@ import static dev.holdfast.region.request.DocumentMedia.YAML;
 
 import dev.holdfast.api.FaultRequest;
 import dev.holdfast.api.VersionTag;
-import dev.holdfast.model.store.ClusterStateStore;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.region.request.Writes;
-import dev.holdfast.web.WriteRequest;
+import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;

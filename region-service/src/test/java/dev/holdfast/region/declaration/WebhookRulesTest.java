@@ -9,7 +9,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.WebhookSettings;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.evacuation;
 
-import static dev.holdfast.store.StoreFixtures.cluster;
-import static dev.holdfast.store.StoreFixtures.entry;
-import static dev.holdfast.store.StoreFixtures.node;
-import static dev.holdfast.store.StoreFixtures.region;
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.node;
+import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.GatewayTrafficView;
@@ -25,10 +25,10 @@ import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.StateChange;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Limits;
@@ -37,7 +37,7 @@ import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.load.TrafficDesk;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.topology.RoutingControls;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

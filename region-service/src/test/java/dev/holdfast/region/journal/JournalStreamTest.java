@@ -9,7 +9,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.OnMemoryStore;
 import dev.holdfast.region.SettableClock;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;

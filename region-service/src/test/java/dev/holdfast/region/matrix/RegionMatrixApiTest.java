@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
 import dev.holdfast.region.ApiTest;
-import dev.holdfast.store.StoreFixtures;
+import dev.holdfast.model.StoreFixtures;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package dev.holdfast.region.rollout;
 
-import static dev.holdfast.store.StoreFixtures.cluster;
-import static dev.holdfast.store.StoreFixtures.entry;
-import static dev.holdfast.store.StoreFixtures.healthy;
-import static dev.holdfast.store.StoreFixtures.node;
-import static dev.holdfast.store.StoreFixtures.region;
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.healthy;
+import static dev.holdfast.model.StoreFixtures.node;
+import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.deployment.PodSet;
@@ -16,7 +16,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.SettableClock;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.holdfast.api.host.InstanceOrder;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.store.StoreFixtures;
+import dev.holdfast.model.StoreFixtures;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

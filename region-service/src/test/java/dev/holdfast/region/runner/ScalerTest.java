@@ -1,10 +1,10 @@
 package dev.holdfast.region.runner;
 
-import static dev.holdfast.store.StoreFixtures.cluster;
-import static dev.holdfast.store.StoreFixtures.entry;
-import static dev.holdfast.store.StoreFixtures.evacuation;
-import static dev.holdfast.store.StoreFixtures.off;
-import static dev.holdfast.store.StoreFixtures.region;
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.evacuation;
+import static dev.holdfast.model.StoreFixtures.off;
+import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.deployment.Application;
@@ -22,7 +22,7 @@ import dev.holdfast.model.deployment.Scaling;
 import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.Lease;
+import dev.holdfast.platform.store.Lease;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -32,7 +32,7 @@ import dev.holdfast.model.topology.RegionPreference;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.load.Traffic;
 import dev.holdfast.region.rollout.PodsSeen;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.runner;
 
-import static dev.holdfast.store.StoreFixtures.cluster;
-import static dev.holdfast.store.StoreFixtures.entry;
-import static dev.holdfast.store.StoreFixtures.healthy;
-import static dev.holdfast.store.StoreFixtures.region;
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.healthy;
+import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.GatewayTrafficApi;
@@ -25,8 +25,8 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;
@@ -38,7 +38,7 @@ import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.kubernetes.KubernetesDesk;
 import dev.holdfast.region.load.Rate;
 import dev.holdfast.region.load.Traffic;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

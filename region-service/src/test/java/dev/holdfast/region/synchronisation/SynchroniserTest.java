@@ -1,24 +1,25 @@
 package dev.holdfast.region.synchronisation;
 
-import static dev.holdfast.store.StoreFixtures.cluster;
-import static dev.holdfast.store.StoreFixtures.entry;
-import static dev.holdfast.store.StoreFixtures.healthy;
-import static dev.holdfast.store.StoreFixtures.node;
-import static dev.holdfast.store.StoreFixtures.region;
+import java.util.Collection;
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.healthy;
+import static dev.holdfast.model.StoreFixtures.node;
+import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.HeldLease;
-import dev.holdfast.model.store.Lease;
-import dev.holdfast.model.store.Leases;
-import dev.holdfast.model.store.StateView;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.HeldLease;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.store.StoreFixtures;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -145,6 +146,16 @@ class SynchroniserTest {
         @Override
         public Optional<Lease> acquire(String name, String holder, Duration timeToLive) {
             return leases.acquire(name, holder, timeToLive);
+        }
+
+        @Override
+        public List<Lease> acquireAll(Collection<String> names, String holder, Duration timeToLive) {
+            return names.stream().flatMap(name -> acquire(name, holder, timeToLive).stream()).toList();
+        }
+
+        @Override
+        public void releaseAll(Collection<Lease> released) {
+            released.forEach(this::release);
         }
 
         @Override

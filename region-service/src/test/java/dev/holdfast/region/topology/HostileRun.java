@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
-import dev.holdfast.model.store.ClusterStateStore;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;

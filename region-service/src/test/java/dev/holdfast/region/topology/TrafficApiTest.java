@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
@@ -76,7 +76,7 @@ class TrafficApiTest extends ApiTest {
         done(put("/api/v1/clusters/shop", "{\"drainTimeout\": \"1m\"}"));
         assertThat(ordered().fault()).isPresent();
         assertThat(store.<ClusterState.Members>read(
-                                view -> ClusterState.Members.of(view, SHOP).orElseThrow())
+                                view -> view.clusterSnapshot(SHOP).orElseThrow())
                         .traffic())
                 .contains(ordered());
     }

@@ -3,8 +3,8 @@ package dev.holdfast.region.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
-import dev.holdfast.model.store.ClusterStateReplica;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.region.ApiTest;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.holdfast.failover.publication.plan.Standing;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.IpAddress;
 import dev.holdfast.model.publication.Publication;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;
 import java.net.Inet4Address;

@@ -4,7 +4,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.RegionId;

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.publication.plan;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.RegionId;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import dev.holdfast.gateway.distance.RegionDistances;
 import dev.holdfast.gateway.forwarding.ClusterForwardings;
 import dev.holdfast.gateway.overload.Admission;
 import dev.holdfast.gateway.overload.QueueLimit;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Limits;
 import dev.holdfast.model.topology.RegionId;

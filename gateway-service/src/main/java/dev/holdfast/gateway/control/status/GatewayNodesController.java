@@ -6,7 +6,7 @@ import dev.holdfast.api.Page;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.NodeActivity;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import io.swagger.v3.oas.annotations.Operation;

@@ -7,7 +7,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Refusal;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.List;

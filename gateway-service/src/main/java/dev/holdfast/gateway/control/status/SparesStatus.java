@@ -4,7 +4,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.ClusterSpares.Activation;
 import dev.holdfast.model.replication.SpareWork.Takeover;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Redundancy;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.holdfast.gateway.control.ControlPlaneClosing;
 import dev.holdfast.gateway.distance.RegionDistances;
 import dev.holdfast.gateway.forwarding.ClusterForwardings;
 import dev.holdfast.gateway.routing.Place;
-import dev.holdfast.model.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -9,7 +9,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RegionsOff;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;

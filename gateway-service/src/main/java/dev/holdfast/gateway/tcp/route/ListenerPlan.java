@@ -2,7 +2,7 @@ package dev.holdfast.gateway.tcp.route;
 
 import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.PostgresSettings.Listeners;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.holdfast.gateway.tcp.route;
 
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;

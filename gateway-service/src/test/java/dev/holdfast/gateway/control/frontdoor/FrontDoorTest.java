@@ -7,7 +7,7 @@ import dev.holdfast.gateway.control.ActivityForTests;
 import dev.holdfast.gateway.control.ControlPlaneForTests;
 import dev.holdfast.gateway.control.UpstreamForTests;
 import dev.holdfast.gateway.control.UpstreamForTests.Asked;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.gateway.control.ActivityForTests;
 import dev.holdfast.gateway.control.ControlPlaneForTests;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.OrderNumber;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;

@@ -1,6 +1,6 @@
 package dev.holdfast.region.evacuation.plan;
 
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.load.Rate;

@@ -2,7 +2,7 @@ package dev.holdfast.region.evacuation.plan;
 
 import dev.holdfast.model.evacuation.Impact;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.RegionId;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.evacuation.plan;
 
-import static dev.holdfast.store.StoreFixtures.SOME_TIME;
-import static dev.holdfast.store.StoreFixtures.cluster;
-import static dev.holdfast.store.StoreFixtures.node;
-import static dev.holdfast.store.StoreFixtures.region;
+import static dev.holdfast.model.StoreFixtures.SOME_TIME;
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.node;
+import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.HealthStatus;
@@ -11,7 +11,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.store.ClusterState;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.RegionId;

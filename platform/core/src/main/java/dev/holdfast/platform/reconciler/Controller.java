@@ -1,0 +1,392 @@
+package dev.holdfast.platform.reconciler;
+
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.StaleVersionException;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.StoreException;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import io.github.resilience4j.core.IntervalFunction;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs a {@link Reconciler} on the keys whose leases this replica holds. Thread-safe.
+ *
+ * <p>Keys are isolated: a slow key occupies one worker, and a key that throws is retried with exponential backoff.
+ * While it backs off it does not claim its lease, so that another replica can try it. Leases are renewed on a separate
+ * thread. They only distribute work; safety comes from the fencing check and compare-and-set in the store.
+ *
+ * @param <K> the reconciler's key
+ */
+public final class Controller<K> implements SmartLifecycle {
+    private static final Logger log = LoggerFactory.getLogger(Controller.class);
+
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A key that has run for this long is stuck, and no longer claims its lease. */
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
+
+    private final ReconcilerRuntime runtime;
+    private final ControllerOptions options;
+    private final Reconciler<K> reconciler;
+    private final HeldLeases leases;
+    private final IntervalFunction backoff;
+    private final Map<K, Slot> slots = new ConcurrentHashMap<>();
+    private final Map<String, Timer> timers = new ConcurrentHashMap<>();
+    private final AtomicBoolean storeAvailable = new AtomicBoolean(true);
+
+    private volatile @Nullable ScheduledThreadPoolExecutor workers;
+    private volatile @Nullable ScheduledThreadPoolExecutor housekeeping;
+    private final CoalescingTask keyTask = new CoalescingTask(() -> housekeeping, this::updateKeys);
+    private final CoalescingTask leaseTask = new CoalescingTask(() -> housekeeping, this::updateLeases);
+
+    Controller(ReconcilerRuntime runtime, ControllerOptions options, Reconciler<K> reconciler) {
+        this.runtime = runtime;
+        this.options = options;
+        this.reconciler = reconciler;
+        this.leases = new HeldLeases(runtime, options);
+        this.backoff = IntervalFunction.ofExponentialBackoff(options.retryInterval(), 2, MAX_BACKOFF);
+        Gauge.builder(
+                        "holdfast.controller.keys",
+                        () -> slots.values().stream().filter(Slot::isOwned).count())
+                .description("Keys that this replica reconciles")
+                .tag("controller", options.name())
+                .register(runtime.meters());
+    }
+
+    /** Reconciles the key as soon as possible, unless it is backing off. An unknown key refreshes the list of keys. */
+    public void wake(K key) {
+        Slot slot = slots.get(key);
+        if (slot == null) {
+            refreshKeys();
+        } else {
+            slot.task.request();
+        }
+    }
+
+    /** Lists the keys again as soon as possible. */
+    public void refreshKeys() {
+        keyTask.request();
+    }
+
+    /** Lists the keys again and reconciles all of them as soon as possible. */
+    public void wakeAll() {
+        refreshKeys();
+        slots.values().forEach(slot -> slot.task.request());
+    }
+
+    /** Returns whether this replica held the key's lease at the last renewal. Another replica may hold it by now. */
+    public boolean owns(K key) {
+        Slot slot = slots.get(key);
+        return slot != null && slot.isOwned();
+    }
+
+    /**
+     * Lists the keys, updates the leases and reconciles each key once, on the calling thread. With an injected clock,
+     * this steps a controller deterministically.
+     *
+     * @throws IllegalStateException if the controller is running
+     */
+    public void runOnce() {
+        if (isRunning()) {
+            throw new IllegalStateException("the " + options.name() + " controller is running");
+        }
+        updateKeys();
+        updateLeases();
+        List.copyOf(slots.values()).forEach(Slot::run);
+    }
+
+    @Override
+    public synchronized void start() {
+        if (!isRunning()) {
+            workers = executor("worker", options.workers());
+            // Two threads, so that listing the keys cannot delay a renewal.
+            housekeeping = executor("housekeeping", 2);
+            wakeAll();
+            leaseTask.request();
+        }
+    }
+
+    /** Waits for in-flight reconciliations, then releases all keys and leases so that another replica takes over. */
+    @Override
+    public synchronized void stop() {
+        List<ScheduledThreadPoolExecutor> executors = new ArrayList<>();
+        Optional.ofNullable(workers).ifPresent(executors::add);
+        Optional.ofNullable(housekeeping).ifPresent(executors::add);
+        workers = null;
+        housekeeping = null;
+        executors.forEach(ScheduledThreadPoolExecutor::shutdown);
+        executors.forEach(Controller::awaitTermination);
+        slots.values().stream().filter(slot -> !slot.running).forEach(Slot::release);
+        slots.clear();
+        try {
+            leases.releaseAllExcept(Set.of(), _ -> {});
+        } catch (StoreException e) {
+            log.warn("Cannot release the leases of the {} controller; they will expire", options.name(), e);
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return workers != null;
+    }
+
+    private ScheduledThreadPoolExecutor executor(String role, int threads) {
+        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
+                threads,
+                Thread.ofPlatform()
+                        .name(options.name() + "-" + role + "-", 1)
+                        .daemon()
+                        .factory(),
+                new ThreadPoolExecutor.DiscardPolicy());
+        executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return executor;
+    }
+
+    private static void awaitTermination(ScheduledThreadPoolExecutor executor) {
+        try {
+            if (!executor.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                executor.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            executor.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Optional<Duration> updateKeys() {
+        try {
+            Set<K> keys = reconciler.keys();
+            slots.forEach((key, slot) -> slot.setExists(keys.contains(key)));
+            boolean added = false;
+            for (K key : keys) {
+                if (!slots.containsKey(key)) {
+                    Slot slot = new Slot(key);
+                    slots.put(key, slot);
+                    slot.task.request();
+                    added = true;
+                }
+            }
+            if (added) {
+                leaseTask.request();
+            }
+        } catch (RuntimeException | Error e) {
+            logFailure("list its keys", e);
+        }
+        return Optional.of(options.retryInterval());
+    }
+
+    private Optional<Duration> updateLeases() {
+        try {
+            Set<String> desired = new HashSet<>();
+            slots.values().stream().filter(Slot::claimsLease).forEach(slot -> slot.leaseName.ifPresent(desired::add));
+            boolean balance = slots.size() > 1 && slots.keySet().stream().anyMatch(reconciler::canRebalance);
+            boolean renewal = leases.isRenewalDue();
+            if (balance) {
+                desired.add(memberPrefix() + runtime.holder());
+            }
+            Set<String> changed = new HashSet<>();
+            try {
+                leases.update(desired, changed::add);
+            } finally {
+                slots.values().stream()
+                        .filter(slot -> slot.leaseName.filter(changed::contains).isPresent())
+                        .forEach(slot -> slot.task.request());
+            }
+            if (renewal && !desired.isEmpty()) {
+                storeAvailable.set(true);
+            }
+            if (balance && renewal) {
+                rebalance();
+            }
+            return Optional.of(leases.untilNextUpdate());
+        } catch (RuntimeException | Error e) {
+            logFailure("renew its leases", e);
+            Duration renewal = options.renewalInterval();
+            return Optional.of(renewal.compareTo(options.retryInterval()) < 0 ? renewal : options.retryInterval());
+        }
+    }
+
+    /** Each replica holds one lease with this prefix, so that the replicas can count each other. */
+    private String memberPrefix() {
+        return options.name() + "-member/";
+    }
+
+    /**
+     * Gives up keys while this replica has more than its share. Free leases are always acquired at once, because their
+     * holder may have died, so a replica that starts later gets keys only this way.
+     */
+    private void rebalance() {
+        int replicas = Math.max(1, runtime.leases().countHeld(memberPrefix()));
+        List<Slot> owned = slots.values().stream()
+                .filter(slot -> slot.isOwned() && slot.claimsLease())
+                .toList();
+        int excess = owned.size() - Math.ceilDiv(slots.size(), replicas);
+        if (excess > 0) {
+            // A few at a time, because a key is not reconciled until another replica has acquired it.
+            owned.stream()
+                    .filter(slot -> reconciler.canRebalance(slot.key))
+                    .limit(Math.ceilDiv(excess, 10))
+                    .forEach(slot -> slot.suspend(options.renewalInterval()));
+            leaseTask.request();
+        }
+    }
+
+    /** Logs an outage of the store once, however many keys it affects. */
+    private void logFailure(String action, Throwable failure) {
+        if (!(failure instanceof StoreUnavailableException)) {
+            log.error("The {} controller failed to {}", options.name(), action, failure);
+        } else if (storeAvailable.getAndSet(false) && isRunning()) {
+            log.warn("The {} controller is waiting for the state store", options.name(), failure);
+        }
+    }
+
+    private long nanoTime() {
+        return runtime.nanoClock().getAsLong();
+    }
+
+    /** The queue entry and retry state of one key. */
+    private final class Slot {
+        private final K key;
+        private final Optional<String> leaseName;
+        private final CoalescingTask task = new CoalescingTask(() -> workers, this::run);
+
+        private volatile boolean exists = true;
+        private volatile boolean removed;
+        private volatile boolean running;
+        private volatile long startedAt;
+        private volatile long suspendedUntil = nanoTime();
+
+        private boolean hasState;
+        private int failures;
+
+        Slot(K key) {
+            this.key = key;
+            this.leaseName = reconciler.leaseName(key);
+        }
+
+        void setExists(boolean now) {
+            if (exists != now) {
+                exists = now;
+                task.request();
+            }
+        }
+
+        void suspend(Duration duration) {
+            suspendedUntil = nanoTime() + duration.toNanos();
+        }
+
+        boolean isOwned() {
+            return exists
+                    && !removed
+                    && leaseName.map(name -> leases.find(name).isPresent()).orElse(true);
+        }
+
+        boolean claimsLease() {
+            long now = nanoTime();
+            return running ? now - startedAt < STUCK_AFTER.toNanos() : exists && now - suspendedUntil >= 0;
+        }
+
+        Optional<Duration> run() {
+            if (!isOwned()) {
+                release();
+                // If the key reappears during this removal, the next listing creates a new slot.
+                if (!exists && slots.remove(key, this)) {
+                    removed = true;
+                    leaseTask.request();
+                }
+                return Optional.empty();
+            }
+            long suspendedFor = suspendedUntil - nanoTime();
+            if (suspendedFor > 0) {
+                return Optional.of(Duration.ofNanos(suspendedFor));
+            }
+            // An expired lease suspends the key until the next renewal shows who holds it.
+            Optional<Lease> lease = leaseName.flatMap(leases::find);
+            if (leaseName.isPresent() && (lease.isEmpty() || !leases.isValid(leaseName.get()))) {
+                return Optional.of(options.retryInterval());
+            }
+            return Optional.of(reconcile(lease));
+        }
+
+        private Duration reconcile(Optional<Lease> lease) {
+            Supplier<Instant> clock = leaseName
+                    .flatMap(leases::storeClock)
+                    .orElse(() -> runtime.store().read(StateView::now));
+            ReconcileContext context = new ReconcileContext(runtime.store(), lease, clock, failures, task::request);
+            String outcome = "success";
+            startedAt = nanoTime();
+            running = true;
+            hasState = true;
+            try {
+                Duration delay = reconciler.reconcile(key, context);
+                failures = 0;
+                return delay;
+            } catch (LeaseLostException e) {
+                outcome = "lease_lost";
+                log.info("Another replica took over {} from the {} controller", key, options.name());
+                lease.ifPresent(leases::markLost);
+                release();
+                return options.retryInterval();
+            } catch (StaleVersionException e) {
+                outcome = "conflict";
+                log.info("The {} controller will retry {}: {}", options.name(), key, e.getMessage());
+                return options.retryInterval();
+            } catch (StoreUnavailableException e) {
+                outcome = "store_unavailable";
+                logFailure("reconcile " + key, e);
+                return options.retryInterval();
+            } catch (RuntimeException | Error e) {
+                outcome = "error";
+                Duration delay = Duration.ofMillis(backoff.apply(++failures));
+                suspend(delay);
+                logFailure("reconcile " + key + " (failure " + failures + "; retrying in " + delay + ")", e);
+                return delay;
+            } finally {
+                running = false;
+                timer(outcome).record(nanoTime() - startedAt, TimeUnit.NANOSECONDS);
+            }
+        }
+
+        void release() {
+            if (hasState) {
+                hasState = false;
+                try {
+                    reconciler.release(key);
+                } catch (RuntimeException e) {
+                    logFailure("release " + key, e);
+                }
+            }
+        }
+    }
+
+    private Timer timer(String outcome) {
+        return timers.computeIfAbsent(
+                outcome,
+                _ -> Timer.builder("holdfast.controller.reconciliations")
+                        .description("Duration of reconciling one key")
+                        .tags("controller", options.name(), "outcome", outcome)
+                        .register(runtime.meters()));
+    }
+}

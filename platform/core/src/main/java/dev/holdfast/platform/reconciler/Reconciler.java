@@ -1,0 +1,47 @@
+package dev.holdfast.platform.reconciler;
+
+import dev.holdfast.platform.store.StoreException;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Drives a set of keys toward their desired state. A {@link Controller} decides when and on which replica it runs.
+ *
+ * <p>One reconciliation observes the state, makes a pure decision, commits it with {@link ReconcileContext#commit}, and
+ * only then starts idempotent actions. Calls for one key never overlap, but different keys run concurrently, so state
+ * that keys share must be thread-safe.
+ *
+ * @param <K> the key, an immutable value
+ */
+public interface Reconciler<K> {
+    /**
+     * Returns the keys that currently exist.
+     *
+     * @throws StoreUnavailableException if the keys cannot be read; the controller keeps the previous keys
+     */
+    Set<K> keys();
+
+    /**
+     * Returns the name of the lease that a replica must hold to reconcile the key, or empty if every replica reconciles
+     * it. Keys with the same lease run on the same replica. The result for a key must never change.
+     */
+    Optional<String> leaseName(K key);
+
+    /**
+     * Reconciles one key. An unexpected exception delays only this key, with exponential backoff.
+     *
+     * @return the maximum delay until the next call
+     * @throws StoreException if the store is unavailable or rejects a stale write; the key is retried without backoff
+     */
+    Duration reconcile(K key, ReconcileContext context);
+
+    /** Discards the in-memory state of a key that was deleted, lost its lease, or whose controller is stopping. */
+    default void release(K key) {}
+
+    /** Returns whether the key may move to another replica now to balance the load. Called from any thread. */
+    default boolean canRebalance(K key) {
+        return false;
+    }
+}

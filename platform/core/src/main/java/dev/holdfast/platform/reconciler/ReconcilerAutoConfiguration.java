@@ -1,0 +1,22 @@
+package dev.holdfast.platform.reconciler;
+
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Leases;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.UUID;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+
+/** Configures the reconciler runtime of a control service. */
+@AutoConfiguration
+public class ReconcilerAutoConfiguration {
+    @Bean
+    @Lazy
+    ReconcilerRuntime reconcilerRuntime(
+            ClusterStateStore store, Leases leases, Environment environment, MeterRegistry meters) {
+        String holder = environment.getRequiredProperty("spring.application.name") + "-" + UUID.randomUUID();
+        return new ReconcilerRuntime(store, leases, holder, System::nanoTime, meters);
+    }
+}

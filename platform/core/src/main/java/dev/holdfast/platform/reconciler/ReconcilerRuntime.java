@@ -1,0 +1,21 @@
+package dev.holdfast.platform.reconciler;
+
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Leases;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.LongSupplier;
+
+/**
+ * Creates the controllers of one service replica.
+ *
+ * @param holder names the replica in leases; unique among all replicas and across restarts
+ * @param nanoClock a monotonic clock, in nanoseconds
+ */
+public record ReconcilerRuntime(
+        ClusterStateStore store, Leases leases, String holder, LongSupplier nanoClock, MeterRegistry meters) {
+
+    /** Returns a controller that is not started yet. Declare it as a bean to have Spring start and stop it. */
+    public <K> Controller<K> controller(ControllerOptions options, Reconciler<K> reconciler) {
+        return new Controller<>(this, options, reconciler);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.holdfast.platform.store.postgres;
+
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.SpareWork;
+import dev.holdfast.model.topology.ClusterId;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.annotations.ColumnTransformer;
+import org.jspecify.annotations.Nullable;
+
+@Entity
+@Table(name = "cluster_spares")
+class ClusterSparesRow {
+
+    @Id
+    @Column(name = "cluster_id")
+    String cluster;
+
+    long epoch;
+
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    String active;
+
+    int lacking;
+
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    @Nullable
+    String paused;
+
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    @Nullable
+    String work;
+
+    long version;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
+    ClusterSparesRow() {}
+
+    ClusterSparesRow(ClusterSpares spares) {
+        this.cluster = spares.cluster().value();
+        this.epoch = spares.epoch();
+        this.active = Documents.write(spares.active());
+        this.lacking = spares.lacking();
+        this.paused = spares.paused().map(Documents::write).orElse(null);
+        this.work = spares.work().equals(SpareWork.NONE) ? null : Documents.write(spares.work());
+        this.version = spares.version().value();
+    }
+
+    ClusterSpares toSpares() {
+        return new ClusterSpares(
+                new ClusterId(cluster),
+                epoch,
+                List.of(Documents.read(active, ClusterSpares.Activation[].class)),
+                lacking,
+                Optional.ofNullable(paused).map(written -> Documents.read(written, ClusterPrimary.Pause.class)),
+                work == null ? SpareWork.NONE : Documents.read(work, SpareWork.class),
+                new Revision(version));
+    }
+}

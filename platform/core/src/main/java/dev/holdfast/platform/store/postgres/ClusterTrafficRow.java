@@ -1,0 +1,49 @@
+package dev.holdfast.platform.store.postgres;
+
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.model.traffic.Fault;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.util.Optional;
+import org.hibernate.annotations.ColumnTransformer;
+import org.jspecify.annotations.Nullable;
+
+@Entity
+@Table(name = "cluster_traffic")
+class ClusterTrafficRow {
+
+    @Id
+    @Column(name = "cluster_id")
+    String cluster;
+
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    @Nullable
+    String fault;
+
+    @Column(name = "cache_purged")
+    long cachePurged;
+
+    long version;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
+    ClusterTrafficRow() {}
+
+    ClusterTrafficRow(ClusterTraffic traffic) {
+        this.cluster = traffic.cluster().value();
+        this.fault = traffic.fault().map(Documents::write).orElse(null);
+        this.cachePurged = traffic.cachePurged().value();
+        this.version = traffic.version().value();
+    }
+
+    ClusterTraffic toTraffic() {
+        return new ClusterTraffic(
+                new ClusterId(cluster),
+                Optional.ofNullable(fault).map(written -> Documents.read(written, Fault.class)),
+                new Revision(cachePurged),
+                new Revision(version));
+    }
+}

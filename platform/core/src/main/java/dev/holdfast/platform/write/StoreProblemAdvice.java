@@ -1,0 +1,56 @@
+package dev.holdfast.platform.write;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.StaleVersionException;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.web.ProblemWriter;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Converts store exceptions to problem details. Runs before the web layer's handler for unexpected exceptions. */
+@RestControllerAdvice
+@Order(Ordered.HIGHEST_PRECEDENCE)
+class StoreProblemAdvice {
+    private static final Logger log = LoggerFactory.getLogger(StoreProblemAdvice.class);
+
+    private final ProblemWriter problems;
+
+    StoreProblemAdvice(ProblemWriter problems) {
+        this.problems = problems;
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Object> storeUnavailable(StoreUnavailableException e) {
+        log.warn("The state store is unavailable: {}", e.getMessage());
+        HttpHeaders headers = new HttpHeaders();
+        headers.set(HttpHeaders.RETRY_AFTER, "1");
+        return problems.entity(
+                ProblemCode.STORE_UNAVAILABLE,
+                "The state store is unavailable. The change may or may not have been committed; retry with the same"
+                        + " Idempotency-Key.",
+                List.of(),
+                headers);
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Object> staleVersion(StaleVersionException e) {
+        return problem(ProblemCode.STALE_VERSION, "The resource was modified concurrently. Read it again and retry.");
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Object> leaseLost(LeaseLostException e) {
+        return problem(ProblemCode.SERVICE_UNAVAILABLE, "Another replica has taken over. Retry the request.");
+    }
+
+    private ResponseEntity<Object> problem(ProblemCode code, String detail) {
+        return problems.entity(code, detail, List.of(), new HttpHeaders());
+    }
+}

@@ -1,0 +1,299 @@
+package dev.holdfast.platform.reconciler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ControllerTest {
+    private static final Duration LEASE = Duration.ofSeconds(3);
+    private static final Duration RETRY = Duration.ofMillis(200);
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final InMemoryClusterStateStore store =
+            new InMemoryClusterStateStore(() -> Instant.EPOCH.plusNanos(nanos.get()));
+    private final AtomicInteger leaseStatements = new AtomicInteger();
+
+    @Test
+    void failingKeyBacksOffWithoutDelayingOtherKeys() {
+        Replica replica = new Replica("one", "a", "b", "c");
+        replica.sharedLease = true;
+        replica.action = (key, _) -> {
+            if (key.equals("b")) {
+                throw new IllegalStateException("broken");
+            }
+        };
+
+        step(8, replica);
+
+        // Attempts at 0, 200, 600 and 1400 ms.
+        assertThat(replica.calls).filteredOn("b"::equals).hasSize(4);
+        assertThat(replica.calls).filteredOn("a"::equals).hasSize(8);
+        assertThat(replica.calls).filteredOn("c"::equals).hasSize(8);
+        assertThat(replica.released).isEmpty();
+    }
+
+    @Test
+    void failingKeyMovesToAnotherReplica() {
+        Replica broken = new Replica("one", "a");
+        Replica healthy = new Replica("two", "a");
+        broken.action = (_, _) -> {
+            throw new IllegalStateException("broken");
+        };
+
+        step(4, broken, healthy);
+
+        assertThat(healthy.controller.owns("a")).isTrue();
+        assertThat(broken.released).containsExactly("a");
+    }
+
+    @Test
+    void renewsAllLeasesWithOneStatement() {
+        Replica replica = new Replica(
+                "one", IntStream.range(0, 500).mapToObj(i -> "k" + i).toArray(String[]::new));
+
+        step(15, replica);
+
+        assertThat(leaseStatements).hasValue(3);
+        assertThat(replica.calls).hasSize(15 * 500);
+        assertThat(replica.leasesLost()).isZero();
+    }
+
+    @Test
+    void anotherReplicaTakesOverOnlyAfterTheLeaseExpires() {
+        Replica first = new Replica("one", "a");
+        Replica second = new Replica("two", "a");
+        step(1, first);
+
+        step(14, second);
+        assertThat(second.calls).isEmpty();
+        step(1, second, first);
+
+        assertThat(second.calls).containsExactly("a");
+        assertThat(first.calls).containsExactly("a");
+        assertThat(first.released).containsExactly("a");
+        assertThat(first.leasesLost()).isEqualTo(1);
+    }
+
+    @Test
+    void rejectsCommitOfReplicaThatPausedPastItsLease() {
+        Replica paused = new Replica("one", "a");
+        Replica second = new Replica("two", "a");
+        AtomicBoolean written = new AtomicBoolean();
+        paused.action = (_, context) -> {
+            step(16, second);
+            context.commit("tentative", _ -> true, _ -> "final", (_, _) -> written.set(true));
+        };
+
+        step(1, paused);
+
+        assertThat(written).isFalse();
+        assertThat(paused.controller.owns("a")).isFalse();
+        assertThat(paused.released).containsExactly("a");
+    }
+
+    @Test
+    void commitsTheDecisionMadeInsideTheTransaction() {
+        Replica replica = new Replica("one", "a");
+        List<String> written = new ArrayList<>();
+        List<String> results = new ArrayList<>();
+        Predicate<String> hasChanges = decision -> !decision.equals("none");
+        replica.action = (_, context) -> {
+            results.add(context.commit("none", hasChanges, _ -> "unused", (_, decision) -> written.add(decision)));
+            results.add(context.commit("stale", hasChanges, _ -> "none", (_, decision) -> written.add(decision)));
+            results.add(context.commit("stale", hasChanges, _ -> "fresh", (_, decision) -> written.add(decision)));
+        };
+
+        step(1, replica);
+
+        assertThat(results).containsExactly("none", "none", "fresh");
+        assertThat(written).containsExactly("fresh");
+    }
+
+    @Test
+    void storeOutageSuspendsKeysWithoutDiscardingTheirState() {
+        Replica replica = new Replica("one", "a");
+        step(1, replica);
+        store.goAway();
+
+        step(30, replica);
+        assertThat(replica.calls).hasSize(15);
+        store.comeBack();
+        step(1, replica);
+
+        assertThat(replica.calls).hasSize(16);
+        assertThat(replica.released).isEmpty();
+    }
+
+    @Test
+    void releasesDeletedKeyAndItsLease() {
+        Replica replica = new Replica("one", "a");
+        step(1, replica);
+
+        replica.keys.clear();
+        step(1, replica);
+
+        assertThat(replica.released).containsExactly("a");
+        assertThat(store.acquire("a", "two", LEASE)).isPresent();
+    }
+
+    @Test
+    void stopHandsKeysOverImmediately() {
+        Replica first = new Replica("one", "a");
+        Replica second = new Replica("two", "a");
+        step(1, first, second);
+
+        first.controller.stop();
+        step(1, second);
+
+        assertThat(first.released).containsExactly("a");
+        assertThat(second.calls).containsExactly("a");
+    }
+
+    @Test
+    void rebalancesKeysToReplicaThatStartsLater() {
+        Replica first = new Replica("one", "a", "b", "c", "d");
+        Replica second = new Replica("two", "a", "b", "c", "d");
+        first.rebalance = true;
+        second.rebalance = true;
+        step(1, first);
+
+        step(30, first, second);
+
+        assertThat(first.keys).filteredOn(first.controller::owns).hasSize(2);
+        assertThat(first.keys).allMatch(key -> first.controller.owns(key) != second.controller.owns(key));
+        assertThat(first.leasesLost()).isZero();
+    }
+
+    @Test
+    void extrapolatesTheStoreClockBetweenRenewals() {
+        Replica replica = new Replica("one", "a");
+        List<Instant> times = new ArrayList<>();
+        replica.action = (_, context) -> times.add(context.now());
+
+        step(2, replica);
+
+        assertThat(times).containsExactly(Instant.EPOCH, Instant.EPOCH.plus(RETRY));
+    }
+
+    @Test
+    void blockedKeyDelaysNoOtherKeyAndRunsAgainIfWokenMeanwhile() {
+        Replica replica = new Replica("one", "blocked", "free");
+        Semaphore unblock = new Semaphore(0);
+        replica.action = (key, _) -> {
+            if (key.equals("blocked")) {
+                unblock.acquireUninterruptibly();
+            }
+        };
+        replica.controller.start();
+        try {
+            await().until(() -> replica.calls.size() == 2);
+            replica.controller.wake("blocked");
+            replica.controller.wake("blocked");
+            replica.controller.wake("free");
+            await().until(() -> replica.calls.size() >= 3);
+            assertThat(replica.calls).filteredOn("blocked"::equals).hasSize(1);
+
+            unblock.release();
+            await().untilAsserted(() ->
+                    assertThat(replica.calls).filteredOn("blocked"::equals).hasSize(2));
+        } finally {
+            unblock.release(10);
+            replica.controller.stop();
+        }
+    }
+
+    private void step(int times, Replica... replicas) {
+        for (int i = 0; i < times; i++) {
+            for (Replica replica : replicas) {
+                replica.controller.runOnce();
+            }
+            nanos.addAndGet(RETRY.toNanos());
+        }
+    }
+
+    private final class Replica implements Reconciler<String>, Leases {
+        final Set<String> keys = new HashSet<>();
+        final List<String> calls = new CopyOnWriteArrayList<>();
+        final List<String> released = new CopyOnWriteArrayList<>();
+        final MeterRegistry meters = new SimpleMeterRegistry();
+        final Controller<String> controller;
+        BiConsumer<String, ReconcileContext> action = (_, _) -> {};
+        boolean sharedLease;
+        boolean rebalance;
+
+        Replica(String holder, String... initialKeys) {
+            keys.addAll(List.of(initialKeys));
+            controller = new ReconcilerRuntime(store, this, holder, nanos::get, meters)
+                    .controller(new ControllerOptions("test", 2, LEASE, RETRY), this);
+        }
+
+        double leasesLost() {
+            return meters.get("holdfast.controller.leases.lost").counter().count();
+        }
+
+        @Override
+        public Set<String> keys() {
+            return keys;
+        }
+
+        @Override
+        public Optional<String> leaseName(String key) {
+            return Optional.of(sharedLease ? "all" : key);
+        }
+
+        @Override
+        public Duration reconcile(String key, ReconcileContext context) {
+            calls.add(key);
+            action.accept(key, context);
+            return Duration.ofHours(1);
+        }
+
+        @Override
+        public void release(String key) {
+            released.add(key);
+        }
+
+        @Override
+        public boolean canRebalance(String key) {
+            return rebalance;
+        }
+
+        @Override
+        public List<Lease> acquireAll(Collection<String> names, String holder, Duration timeToLive) {
+            leaseStatements.incrementAndGet();
+            return store.acquireAll(names, holder, timeToLive);
+        }
+
+        @Override
+        public void releaseAll(Collection<Lease> leases) {
+            store.releaseAll(leases);
+        }
+
+        @Override
+        public int countHeld(String prefix) {
+            return store.countHeld(prefix);
+        }
+    }
+}

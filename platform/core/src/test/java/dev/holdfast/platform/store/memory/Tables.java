@@ -1,0 +1,106 @@
+package dev.holdfast.platform.store.memory;
+
+import dev.holdfast.model.evacuation.Evacuation;
+import dev.holdfast.model.evacuation.EvacuationId;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.NodeOpinion;
+import dev.holdfast.model.health.Observer;
+import dev.holdfast.model.health.ObserverId;
+import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.operation.Operation;
+import dev.holdfast.model.operation.OperationId;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.routing.SafetyRule;
+import dev.holdfast.model.routing.SafetyRuleId;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.RememberedAnswer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** All that the twin holds. Once committed it is never written again: a change works on a {@link #copy}. */
+final class Tables {
+
+    Revision revision = Revision.NONE;
+    final NavigableMap<RegionId, Region> regions = new TreeMap<>();
+    final NavigableMap<ClusterId, Cluster> clusters = new TreeMap<>();
+    final NavigableMap<NodeId, Node> nodes = new TreeMap<>();
+    final NavigableMap<NodeId, NodeHealth> health = new TreeMap<>();
+    final NavigableMap<ClusterId, ClusterPrimary> primaries = new TreeMap<>();
+    final NavigableMap<ClusterId, ClusterSpares> spares = new TreeMap<>();
+    final NavigableMap<ClusterId, ClusterTraffic> traffic = new TreeMap<>();
+    Optional<PauseEverywhere> pauseEverywhere = Optional.empty();
+    final NavigableMap<RoutingControlId, RoutingControl> routingControls = new TreeMap<>();
+    final NavigableMap<SafetyRuleId, SafetyRule> safetyRules = new TreeMap<>();
+    final NavigableMap<EvacuationId, Evacuation> evacuations = new TreeMap<>();
+    MemoryWorkloads.Tables workloads = new MemoryWorkloads.Tables();
+    final NavigableMap<ObserverId, Observer> observers = new TreeMap<>();
+    final Map<NodeId, Instant> heartbeats = new HashMap<>();
+    final NavigableMap<OpinionKey, NodeOpinion> opinions = new TreeMap<>();
+    final List<Observation> observations = new ArrayList<>();
+    final NavigableMap<Revision, JournalEvent> journal = new TreeMap<>();
+    final Map<OperationId, Operation> operations = new HashMap<>();
+    final Map<AnswerKey, RememberedAnswer> answers = new HashMap<>();
+    final Map<String, Revision> cursors = new HashMap<>();
+    final Map<String, Lease> leases = new HashMap<>();
+
+    record OpinionKey(NodeId node, ObserverId observer) implements Comparable<OpinionKey> {
+
+        private static final Comparator<OpinionKey> ORDER =
+                Comparator.comparing(OpinionKey::node).thenComparing(OpinionKey::observer);
+
+        @Override
+        public int compareTo(OpinionKey other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    record Observation(NodeOpinion opinion, Instant recordedAt) {}
+
+    record AnswerKey(String service, String key) {}
+
+    Tables copy() {
+        Tables copy = new Tables();
+        copy.revision = revision;
+        copy.regions.putAll(regions);
+        copy.clusters.putAll(clusters);
+        copy.nodes.putAll(nodes);
+        copy.health.putAll(health);
+        copy.primaries.putAll(primaries);
+        copy.spares.putAll(spares);
+        copy.traffic.putAll(traffic);
+        copy.pauseEverywhere = pauseEverywhere;
+        copy.routingControls.putAll(routingControls);
+        copy.safetyRules.putAll(safetyRules);
+        copy.evacuations.putAll(evacuations);
+        copy.workloads = workloads.copy();
+        copy.observers.putAll(observers);
+        copy.heartbeats.putAll(heartbeats);
+        copy.opinions.putAll(opinions);
+        copy.observations.addAll(observations);
+        copy.journal.putAll(journal);
+        copy.operations.putAll(operations);
+        copy.answers.putAll(answers);
+        copy.cursors.putAll(cursors);
+        copy.leases.putAll(leases);
+        return copy;
+    }
+}

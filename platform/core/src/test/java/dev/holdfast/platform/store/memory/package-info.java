@@ -1,0 +1,5 @@
+/** The in-memory twin of the cluster-state store, for tests. */
+@NullMarked
+package dev.holdfast.platform.store.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package dev.holdfast.platform.store.postgres;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What starts while the server is down, or can't use what it finds there. */
+@Tag("system")
+class StoreStartFaultIT extends StoreFaults {
+
+    @Test
+    void theStoreOpensWhileTheServerIsDown() throws Exception {
+        PostgresForTests.Database database = server.database("postgres");
+        StoreOnPostgres.open(database).close();
+        server.stop();
+
+        try (StoreOnPostgres opened = StoreOnPostgres.open(database, "spring.flyway.enabled=false")) {
+            assertThatThrownBy(() -> opened.store().read(view -> view.revision()))
+                    .isInstanceOf(StoreUnavailableException.class);
+
+            server.start();
+
+            await().atMost(RECOVERY)
+                    .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+                    .until(() -> opened.store().read(view -> view.revision()).equals(Revision.NONE));
+        }
+    }
+
+    @Test
+    void aServiceThatMigratesStartsWhileTheServerIsDownAndMigratesWhenItIsBack() throws Exception {
+        server.stop();
+        try (StoreOnPostgres opened = StoreOnPostgres.open(server.database("postgres"))) {
+            ClusterStateStore store = opened.store();
+            assertThatThrownBy(() -> store.read(view -> view.revision()))
+                    .isInstanceOf(StoreUnavailableException.class)
+                    .hasMessageContaining("up to date");
+
+            server.start();
+
+            await().atMost(RECOVERY)
+                    .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+                    .until(() -> declareRegion(store, "north").equals(new Revision(1)));
+        }
+    }
+
+    @Test
+    void aMigrationThatFailsOtherwiseEndsTheStart() throws Exception {
+        server.execute("CREATE TABLE revision_counter (already integer)");
+
+        assertThatThrownBy(() -> StoreOnPostgres.open(server.database("postgres")))
+                .hasStackTraceContaining("non-empty schema");
+    }
+}

@@ -1,0 +1,181 @@
+package dev.holdfast.model.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.PostgresSettings;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.ZoneId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import tools.jackson.databind.json.JsonMapper;
+
+class ClusterStateTest {
+
+    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+
+    private static final ClusterId ORDERS = new ClusterId("orders");
+
+    private static final RegionId EU = new RegionId("eu");
+
+    /** Each letter is a node: h healthy, u unhealthy, ? never judged, m healthy and in maintenance. Capitals stand in us, others in eu. */
+    private static ClusterState.Members orders(String nodes, List<ClusterId> dependsOn) {
+        List<Node> members = new ArrayList<>();
+        List<NodeHealth> verdicts = new ArrayList<>();
+        for (int i = 0; i < nodes.length(); i++) {
+            NodeId id = new NodeId("orders-" + i);
+            char letter = Character.toLowerCase(nodes.charAt(i));
+            members.add(new Node(
+                    id,
+                    ORDERS,
+                    Character.isUpperCase(nodes.charAt(i)) ? new RegionId("us") : EU,
+                    new ZoneId("a"),
+                    new Endpoint("10.0.0.1", 80 + i),
+                    1,
+                    FailoverTraits.DEFAULT,
+                    Map.of(),
+                    letter == 'm' ? AdminState.MAINTENANCE : AdminState.ENABLED,
+                    Optional.of(0L),
+                    Revision.NONE));
+            if (letter != '?') {
+                HealthStatus status = letter == 'u' ? HealthStatus.UNHEALTHY : HealthStatus.HEALTHY;
+                verdicts.add(new NodeHealth(id, status, Optional.of(status), 0, Instant.EPOCH, "seen", Revision.NONE));
+            }
+        }
+        String written = JSON.writeValueAsString(Map.of("dependsOn", dependsOn));
+        ClusterSettings settings = ClusterSettings.DEFAULT
+                .change()
+                .check(JSON.readValue(written, HealthCheck.class))
+                .build();
+        return ClusterState.Members.of(
+                new Cluster(ORDERS, settings, Revision.NONE), members, verdicts, Optional.empty());
+    }
+
+    private static boolean servesNobody(String nodes) {
+        return orders(nodes, List.of()).servesNobody();
+    }
+
+    @Example
+    void aClusterServesNobodyWhenEachNodeIsKnownToBeOut() {
+        assertThat(servesNobody("uuu")).isTrue();
+        assertThat(servesNobody("um")).isTrue();
+        assertThat(servesNobody("uuh")).isFalse();
+        assertThat(servesNobody("uu?")).isFalse();
+        assertThat(servesNobody("")).isFalse();
+    }
+
+    @Example
+    void nodesOfARegionThatIsOffServeNobodyExceptForThePrimaryOfPostgresql() {
+        assertThat(orders("hhUU", List.of()).withOff(Set.of(EU)).servesNobody()).isTrue();
+        assertThat(orders("hhUH", List.of()).withOff(Set.of(EU)).servesNobody()).isFalse();
+        assertThat(withPrimary("hH", FailoverPhase.STEADY, Optional.empty())
+                        .withOff(Set.of(EU))
+                        .servesNobody())
+                .isTrue();
+        assertThat(withPrimary("hH", FailoverPhase.STEADY, Optional.of(PostgresSettings.DEFAULT))
+                        .withOff(Set.of(EU))
+                        .servesNobody())
+                .isFalse();
+    }
+
+    @Example
+    void aClusterWithoutItsPrimaryServesNobodyWhateverItsStandbysDo() {
+        assertThat(withPrimary("hhh", FailoverPhase.STEADY)).isFalse();
+        assertThat(withPrimary("huu", FailoverPhase.STEADY)).isFalse();
+        assertThat(withPrimary("uhh", FailoverPhase.STEADY)).isTrue();
+        assertThat(withPrimary("hhh", FailoverPhase.PROMOTING)).isTrue();
+        assertThat(withPrimary("huh", FailoverPhase.RECOVERING)).isFalse();
+    }
+
+    private static boolean withPrimary(String nodes, FailoverPhase phase) {
+        return withPrimary(nodes, phase, Optional.empty()).servesNobody();
+    }
+
+    private static ClusterState.Members withPrimary(
+            String nodes, FailoverPhase phase, Optional<PostgresSettings> postgresql) {
+        ClusterState.Members members = orders(nodes, List.of());
+        PrimaryRecord record = PrimaryRecord.initial(new NodeId("orders-0"), 1, Synchronous.NONE, Instant.EPOCH)
+                .in(phase, Instant.EPOCH, Optional.empty());
+        ClusterSettings settings = members.cluster()
+                .settings()
+                .change()
+                .redundancy(Redundancy.ACTIVE_PASSIVE)
+                .postgresql(postgresql)
+                .build();
+        return new ClusterState.Members(
+                new Cluster(ORDERS, settings, Revision.NONE),
+                members.nodes(),
+                members.health(),
+                Optional.of(new ClusterPrimary(ORDERS, record, Optional.empty(), Revision.NONE)));
+    }
+
+    /** Each number is an edge between two of eight clusters, from its tens to its ones. */
+    @Property(tries = 500)
+    void aLostDependencyIsFoundHoweverFarAwayAndInCirclesToo(
+            @ForAll @Size(max = 14) List<@IntRange(max = 63) Integer> edges, @ForAll @IntRange(max = 255) int lost) {
+        boolean[][] needs = new boolean[8][8];
+        edges.forEach(edge -> needs[edge / 8][edge % 8] = true);
+        Map<ClusterId, ClusterState.Members> clusters = new HashMap<>();
+        for (int i = 0; i < 8; i++) {
+            List<ClusterId> dependsOn = new ArrayList<>();
+            for (int j = 0; j < 8; j++) {
+                if (needs[i][j]) {
+                    dependsOn.add(id(j));
+                }
+            }
+            clusters.put(id(i), orders((lost >> i & 1) == 1 ? "u" : "h", dependsOn));
+        }
+        ClusterState state = new ClusterState(Revision.NONE, List.of(), clusters);
+
+        for (int through = 0; through < 8; through++) {
+            for (int from = 0; from < 8; from++) {
+                for (int to = 0; to < 8; to++) {
+                    needs[from][to] |= needs[from][through] && needs[through][to];
+                }
+            }
+        }
+        for (int i = 0; i < 8; i++) {
+            boolean lacks = false;
+            for (int j = 0; j < 8; j++) {
+                lacks |= i != j && needs[i][j] && (lost >> j & 1) == 1;
+            }
+            Optional<ClusterId> found = state.lostDependencyOf(id(i));
+            assertThat(found.isPresent()).isEqualTo(lacks);
+            int from = i;
+            assertThat(found.stream().map(ClusterId::value).map(name -> Integer.parseInt(name.substring(1))))
+                    .allMatch(to -> needs[from][to] && (lost >> to & 1) == 1);
+        }
+        assertThat(state.lostDependencyOf(new ClusterId("gone"))).isEmpty();
+    }
+
+    private static ClusterId id(int number) {
+        return new ClusterId("c" + number);
+    }
+}

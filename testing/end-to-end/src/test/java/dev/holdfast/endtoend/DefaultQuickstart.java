@@ -1,0 +1,53 @@
+package dev.holdfast.endtoend;
+
+import dev.holdfast.quickstart.data.FileTree;
+import dev.holdfast.platform.store.postgres.FolderInMemory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Resolves {@link RunningQuickstart} parameters to one quickstart with the default topology, shared by all test classes.
+ *
+ * <p>It has the region {@code local} (zones {@code a} and {@code b}), the observer {@code health-1}, and the clusters
+ * {@code sample} ({@code node-1}, {@code node-2}) and {@code db} ({@code db-1} to {@code db-3}). Any database node may
+ * be the primary. Tests must leave both clusters working.
+ */
+final class DefaultQuickstart implements ParameterResolver {
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == RunningQuickstart.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return SharedInstallations.get(context, Shared.class, DefaultQuickstart::start)
+                .quickstart();
+    }
+
+    private static Shared start() {
+        try {
+            Path directory = FolderInMemory.create("holdfast default");
+            return new Shared(
+                    RunningQuickstart.startDefault(directory, RunningQuickstart.freePorts(), "--no-caches"), directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private record Shared(RunningQuickstart quickstart, Path directory) implements AutoCloseable {
+
+        @Override
+        public void close() throws IOException {
+            quickstart.close();
+            FileTree.delete(directory);
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package dev.holdfast.endtoend;
+
+import static dev.holdfast.endtoend.Installation.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Takes one release of the chart through its life cycle, in a new namespace of the current kubeconfig's cluster that
+ * enforces the restricted Pod Security profile. The tests build on one another. See docs/install/testing.md.
+ */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HelmInstallIT {
+
+    private static final String RESOURCES = "testing/end-to-end/src/test/resources/helm/";
+    private static final String RELEASE = " holdfast helm/holdfast --set image.registry=$HOLDFAST_TEST_REGISTRY";
+    private static final String VALUES = " -f " + RESOURCES + "values.yaml";
+    private static final String WAIT = " --wait --wait-for-jobs --timeout 6m";
+    private static final String SERVERS =
+            " -l 'app.kubernetes.io/name=holdfast,app.kubernetes.io/component notin (test,declare)'";
+
+    private final String namespace =
+            "holdfast-test-" + UUID.randomUUID().toString().substring(0, 8);
+    private final Shell shell = new Shell(Map.of("HELM_NAMESPACE", namespace));
+    private boolean namespaceCreated;
+
+    @BeforeAll
+    void createNamespace() throws Exception {
+        shell.require(
+                "test -n \"$HOLDFAST_TEST_REGISTRY\" && helm version && kubectl version",
+                "Install helm and kubectl, and set HOLDFAST_TEST_REGISTRY; see docs/install/testing.md");
+        kubectl("create namespace " + namespace);
+        namespaceCreated = true;
+        kubectl("label namespace " + namespace + " pod-security.kubernetes.io/enforce=restricted");
+        shell.run("tag=$(sed -n 's/^appVersion: //p' helm/holdfast/Chart.yaml);"
+                + " sed \"s,SAMPLE_IMAGE,$HOLDFAST_TEST_REGISTRY/sample-node:$tag,\" " + RESOURCES + "sample-nodes.yaml"
+                + " | kubectl -n " + namespace + " apply -f -");
+    }
+
+    @AfterAll
+    void deleteNamespace() throws Exception {
+        if (namespaceCreated) {
+            printLogs();
+            kubectl("delete namespace --wait=false " + namespace);
+        }
+    }
+
+    @Test
+    @Order(1)
+    void installsWithOnlyTheImageLocation() throws Exception {
+        shell.run("helm install" + RELEASE + WAIT);
+
+        assertThat(shell.run("helm test holdfast --logs")).contains("ok: GET /api/v1/regions/default");
+    }
+
+    @Test
+    @Order(2)
+    void addsDeclaredClusters() throws Exception {
+        shell.run("helm upgrade" + RELEASE + VALUES + WAIT);
+
+        assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
+    }
+
+    /** Helm 4.2.0's --dry-run=server accepts objects that the API server rejects, so kubectl validates them. */
+    @Test
+    @Order(3)
+    void apiServerAcceptsTheProductionValues() throws Exception {
+        shell.run("helm template production helm/holdfast -f helm/holdfast/values-production.yaml --skip-tests"
+                + " --set serviceMonitor.enabled=false,ingress.traffic.enabled=true,ingress.traffic.hosts={shop.example}"
+                + " --set kubernetes.region=default,kubernetes.deployments=true,kubernetes.publication=true"
+                + " --set kubernetes.configMapImport=settings"
+                + " | kubectl create --dry-run=server --validate=strict --warnings-as-errors -f -");
+    }
+
+    @Test
+    @Order(4)
+    void scalesGatewaysAndDrainsANode() throws Throwable {
+        Installation installation = connect();
+        installation.underLoad("scale and drain", () -> {
+            List<String> before = pods();
+            shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --set gateway.replicas=2");
+            assertThat(pods()).containsAll(before).hasSize(before.size() + 1);
+
+            // Only the new gateway has a slow request in flight, so the drain waits only if it discovered that gateway.
+            String gateway = kubectl("get pods -l app.kubernetes.io/component=gateway -o name"
+                    + " --sort-by=.metadata.creationTimestamp | tail -n 1");
+            String node = kubectl("exec " + gateway + " -- bash -c 'curl -sN localhost:8080/slow?ms=8000 &>/tmp/slow &"
+                    + " until grep begins /tmp/slow; do sleep 0.1; done' | cut -d' ' -f1");
+            runOperation(installation.control(), "/api/v1/nodes/" + node + "/drain");
+            assertThat(kubectl("exec " + gateway + " -- cat /tmp/slow")).contains(node + " ends");
+            runOperation(installation.control(), "/api/v1/nodes/" + node + "/enable");
+        });
+    }
+
+    @Test
+    @Order(5)
+    void switchesOverBeforeThePrimaryPodTerminates() throws Throwable {
+        Installation installation = connect();
+        String primary = installation.database().primaryNode();
+
+        installation.underLoad("delete primary", () -> kubectl("delete pod holdfast-pg-" + primary));
+
+        JsonNode report = installation.database().newestReport();
+        assertThat(report.path("kind").asString()).isEqualTo("SWITCHOVER");
+        assertThat(report.path("former").asString()).isEqualTo(primary);
+    }
+
+    @Test
+    @Order(6)
+    void survivesForcedDeletionOfThePrimaryPod() throws Throwable {
+        Installation installation = connect();
+        String primary = installation.database().primaryNode();
+        long epoch = installation.database().epoch();
+
+        installation.underLoad("force-delete primary", () -> {
+            kubectl("delete pod --force --grace-period=0 holdfast-pg-" + primary);
+            // The switchover may be aborted when the pod dies, in which case the replacement pod resumes as the
+            // primary.
+            await().atMost(TIMEOUT).until(() -> installation.database().epoch() > epoch);
+        });
+    }
+
+    @Test
+    @Order(7)
+    void replacesEveryPodInAnUpgrade() throws Throwable {
+        connect().underLoad("upgrade", () -> {
+            List<String> before = pods();
+            shell.run("helm upgrade" + RELEASE + VALUES + WAIT + " --set gateway.replicas=2,pod.annotations.rollout=b");
+            await().atMost(TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(
+                            () -> assertThat(pods()).hasSameSizeAs(before).doesNotContainAnyElementsOf(before));
+        });
+    }
+
+    @Test
+    @Order(8)
+    void restartsAndFailsOverWhileTheApiServerIsDown() throws Throwable {
+        shell.require(
+                "test -n \"$HOLDFAST_TEST_STOP_API_SERVER\" && test -n \"$HOLDFAST_TEST_START_API_SERVER\"",
+                "Set HOLDFAST_TEST_STOP_API_SERVER and HOLDFAST_TEST_START_API_SERVER; see docs/install/testing.md");
+        Installation installation = connect();
+        String primary = installation.database().primaryNode();
+
+        installation.underLoad("API server outage", () -> {
+            // The only failover-service restarts first, so the failover proves that it starts without the API server.
+            duringOutage("deployment/holdfast-failover", "kill 1");
+            duringOutage("holdfast-pg-" + primary, "sleep 3; kill -KILL -1");
+            shell.run("eval \"$HOLDFAST_TEST_STOP_API_SERVER\"");
+            try {
+                installation.database().awaitReplaced(primary, TIMEOUT);
+                installation.awaitHealthy();
+                assertThat(shell.attempt("kubectl get --raw /readyz --request-timeout 2s")
+                                .status())
+                        .isNotZero();
+            } finally {
+                shell.run("eval \"$HOLDFAST_TEST_START_API_SERVER\"");
+            }
+        });
+
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(kubectl(
+                                "get pods -l app.kubernetes.io/component=failover -o jsonpath={..restartCount}"))
+                        .isEqualTo("1"));
+    }
+
+    @Test
+    @Order(9)
+    void findsItsDataAfterUninstallAndReinstall() throws Exception {
+        Installation first = connect();
+        String rows = first.checksum();
+        String failover = first.database().newestReport().path("id").asString();
+        printLogs();
+
+        shell.run("helm uninstall holdfast --wait --cascade foreground");
+        assertThat(pods()).isEmpty();
+        assertThat(kubectl("get pvc -o name").lines()).hasSize(4);
+        // The ConfigMap import cannot be enabled earlier, because it makes startup depend on the API server.
+        kubectl("create configmap settings --from-literal holdfast.health.observer.location=imported");
+        shell.run("helm install" + RELEASE + VALUES + WAIT + " --set kubernetes.configMapImport=settings");
+
+        Installation second = connect();
+        second.awaitHealthy();
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(
+                                second.control().get("/api/v1/observers").findValuesAsString("location"))
+                        .containsExactly("imported"));
+        assertThat(second.password()).isEqualTo(first.password());
+        assertThat(second.checksum()).isEqualTo(rows);
+        assertThat(second.control()
+                        .get("/api/v1/failovers/" + failover)
+                        .path("state")
+                        .asString())
+                .isEqualTo("COMPLETED");
+    }
+
+    /** Leaves a process in the pod that runs the command once the API server is unreachable. */
+    private void duringOutage(String pod, String command) throws Exception {
+        kubectl("exec " + pod + " -- bash -c '(while curl -ksm 5 https://kubernetes.default.svc; do sleep 0.5; done; "
+                + command + ") &>/dev/null &'");
+    }
+
+    private static void runOperation(ControlApi control, String path) throws Exception {
+        String operation = "/api/v1/operations/" + control.post(path).path("id").asString();
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(control.get(operation).path("state").asString())
+                                .isEqualTo("SUCCEEDED"));
+    }
+
+    private Installation connect() throws Exception {
+        String host = kubectl("get nodes -o jsonpath='{.items[0].status.addresses[?(@.type==\"InternalIP\")].address}'"
+                + " | cut -d' ' -f1");
+        return new Installation(
+                "http://" + host + ":" + nodePort("gateway", 80),
+                new ControlApi("http://" + host + ":" + nodePort("control", 9000), secret("auth", "admin-token")),
+                new InetSocketAddress(host, nodePort("postgres", 5432)),
+                secret("pg-db", "postgres-password"));
+    }
+
+    private int nodePort(String service, int port) throws Exception {
+        return Integer.parseInt(kubectl("get service holdfast-%s -o jsonpath='{.spec.ports[?(@.port==%d)].nodePort}'"
+                .formatted(service, port)));
+    }
+
+    private String secret(String name, String key) throws Exception {
+        return kubectl("get secret holdfast-%s -o jsonpath={.data.%s} | base64 -d".formatted(name, key));
+    }
+
+    /** Returns the UIDs of the release's long-running pods. */
+    private List<String> pods() throws Exception {
+        return kubectl("get pods --no-headers -o custom-columns=:metadata.uid" + SERVERS)
+                .lines()
+                .toList();
+    }
+
+    private void printLogs() throws Exception {
+        System.out.println(shell.attempt("kubectl -n " + namespace + " get pods,events; kubectl -n " + namespace
+                        + " logs --prefix --tail 200 --ignore-errors -l app.kubernetes.io/name=holdfast")
+                .output());
+    }
+
+    private String kubectl(String arguments) throws Exception {
+        return shell.run("kubectl -n " + namespace + " " + arguments);
+    }
+}
