@@ -1,4 +1,4 @@
-# Builds every Holdfast image. Use deploy/build-images or `docker compose build`; see docs/install/images.md.
+# Builds every Holdfast image. Use deploy/build-images or `docker compose build`; see docs/guides/images.md.
 # The syntax is limited to what both BuildKit and the classic builder accept.
 ARG JDK_IMAGE=eclipse-temurin:25-jdk
 ARG JRE_IMAGE=eclipse-temurin:25-jre

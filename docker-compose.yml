@@ -1,7 +1,7 @@
 # Holdfast on one Docker engine, with two sample HTTP nodes and a three-node PostgreSQL cluster.
 #   docker compose up --wait
 #   docker compose exec gateway cat /etc/holdfast/secrets/admin-token
-# See docs/install/compose.md.
+# See docs/getting-started/compose.md.
 name: holdfast
 
 # Taken from the environment when set. The defaults are in the Dockerfile.

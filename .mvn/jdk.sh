@@ -1,5 +1,5 @@
-# Sourced by ./mvnw and ./quickstart: points JAVA_HOME at a JDK of version 25 or newer, if there is one.
-# Looks at JAVA_HOME, JDK25 (or JAVA25_HOME), the java on PATH, then the usual folders. Leaves JAVA_HOME alone when none fits.
+# Sourced by ./mvnw and ./quickstart: sets JAVA_HOME to a JDK 25 or newer, or leaves it unchanged if none is found.
+# Searches JAVA_HOME, JDK25, JAVA25_HOME, the javac on PATH, and then the usual installation directories.
 
 holdfast_jdk_major() {
   [ -x "$1/bin/javac" ] && [ -f "$1/release" ] || return 1

@@ -1,5 +1,5 @@
 #!/bin/sh
-# How soon many gateways know that a region is off. See --help.
+# Measures how long a routing control that turns a region off takes to reach many gateways. See --help.
 set -eu
 . "$(dirname "$0")/launch.sh"
 launch regions.ExclusionBenchmark "$@"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What single steps of requests and checks cost, by JMH. See --help.
+# Runs JMH microbenchmarks of the request and health check hot paths. See --help.
 set -eu
 . "$(dirname "$0")/launch.sh"
 launch hotpath.HotPathBenchmark "$@"

@@ -1,11 +1,12 @@
-# Sourced by the benchmarks' scripts: builds the suite, unless --no-build comes first, and runs a class with the other arguments.
+# Sourced by the benchmark scripts. Builds Holdfast, unless the first argument is --no-build, and runs a main class
+# with the remaining arguments.
 home=$(cd "$(dirname "$0")/.." && pwd -P)
 . "$home/.mvn/jdk.sh"
 
 launch() {
   main_class=$1
   shift
-  holdfast_find_jdk || { echo "$(basename "$0"): no JDK 25 or newer found; point JAVA_HOME at one" >&2; exit 1; }
+  holdfast_find_jdk || { echo "$(basename "$0"): no JDK 25 or newer found; set JAVA_HOME" >&2; exit 1; }
   if [ "${1-}" = --no-build ]; then
     shift
   else

@@ -1,5 +1,6 @@
 #!/bin/sh
-# What users see when one of four nodes fails, through Holdfast and other proxies, two of them from Debian's packages. See --help.
+# Measures the impact on clients when one of four nodes fails, through Holdfast and other proxies.
+# Two of the proxies come from Debian packages. See --help.
 set -eu
 . "$(dirname "$0")/launch.sh"
 launch nodekill.NodeKillBenchmark "$@"

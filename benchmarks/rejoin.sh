@@ -31,9 +31,9 @@ retain_wal=no
 while (($#)); do
   case $1 in
     -h | --help) usage && exit ;;
-    --baseline) commit[baseline]=${2:?--baseline takes a commit} && shift ;;
-    --jar) jar[current]=${2:?--jar takes a file} && shift ;;
-    --baseline-jar) jar[baseline]=${2:?--baseline-jar takes a file} && shift ;;
+    --baseline) commit[baseline]=${2:?--baseline requires a commit} && shift ;;
+    --jar) jar[current]=${2:?--jar requires a file} && shift ;;
+    --baseline-jar) jar[baseline]=${2:?--baseline-jar requires a file} && shift ;;
     --megabytes) megabytes=${2-} && shift ;;
     --retain-wal) retain_wal=yes ;;
     *) fail "unknown option \"$1\"; see --help" 2 ;;
@@ -62,6 +62,15 @@ build() {
   jar[$1]=$work/source-$1/node-agent/target/node-agent.jar
 }
 
+# Selects the setting, path and field names for a jar. Agents that contain OrderDesk call a command an "order".
+select_api_names() {
+  if grep -qaF /OrderDesk.class "${jar[$1]}"; then
+    wait_setting=order-wait command_path=orders token_field=number
+  else
+    wait_setting=command-wait command_path=commands token_field=fencingToken
+  fi
+}
+
 start_agent() {
   local directory=$work/nodes/db-$2
   mkdir -p "$directory"
@@ -69,7 +78,7 @@ start_agent() {
     '--holdfast.access.tokens[0].name=benchmark' '--holdfast.access.tokens[0].scopes=service' \
     "--holdfast.access.tokens[0].sha256=$(printf benchmark | sha256sum | cut -d' ' -f1)" \
     --holdfast.agent.{cluster=db,node=db-"$2",state-directory="$directory/agent"} \
-    --holdfast.agent.{stop-with-agent=true,order-wait=1m,isolation-timeout=1h} \
+    --holdfast.agent.{stop-with-agent=true,"$wait_setting"=1m,isolation-timeout=1h} \
     --holdfast.agent.postgres.{data-directory="$directory/data",port=$((port + $2)),password=$PGPASSWORD} \
     --holdfast.agent.postgres.{listen-addresses=127.0.0.1,parameters.unix_socket_directories=} \
     >"$directory/agent.log" 2>&1 &
@@ -78,11 +87,11 @@ start_agent() {
 
 # Usage: send NODE EPOCH STEP ACTION. Repeats the command until it has finished.
 send() {
-  local response
+  local response url=http://127.0.0.1:$((port + 10 + $1))/api/v1/agent/$command_path
   while :; do
-    response=$(curl -sS --retry 60 --retry-connrefused --retry-delay 1 "http://127.0.0.1:$((port + 10 + $1))/api/v1/agent/orders" \
+    response=$(curl -sS --retry 60 --retry-connrefused --retry-delay 1 "$url" \
       -H 'Authorization: Bearer benchmark' -H 'Content-Type: application/json' \
-      -d "{\"cluster\": \"db\", \"node\": \"db-$1\", \"number\": {\"epoch\": $2, \"step\": $3}, \"action\": $4}" 2>/dev/null)
+      -d "{\"cluster\": \"db\", \"node\": \"db-$1\", \"$token_field\": {\"epoch\": $2, \"step\": $3}, \"action\": $4}" 2>/dev/null)
     [[ $response != *'"outcome":"DONE"'* ]] || return 0
     [[ $response == *'"outcome":"IN_PROGRESS"'* ]] || fail "db-$1 did not run $4: $response"
   done
@@ -103,6 +112,7 @@ bytes_written() {
 
 measure() {
   local node before
+  select_api_names "$1"
   for node in 1 2 3; do start_agent "$1" $node; done
   send 1 1 1 '{"type": "CREATE"}'
   sql 1 "CREATE TABLE ballast AS SELECT repeat('x', 970) FROM generate_series(1, $megabytes * 1024); CREATE TABLE recent (id int)"

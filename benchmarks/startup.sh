@@ -34,11 +34,11 @@ logs=$home/benchmarks/target/startup
 while (($#)); do
   case $1 in
     -h | --help) usage && exit ;;
-    --baseline) commit[baseline]=${2:?--baseline takes a commit} && shift ;;
+    --baseline) commit[baseline]=${2:?--baseline requires a commit} && shift ;;
     --current-only) sides=(current) ;;
     --no-warm-up) warm_up=no ;;
     --seconds) run_seconds=${2-} && shift ;;
-    --folder) logs=${2:?--folder takes a directory} && shift ;;
+    --folder) logs=${2:?--folder requires a directory} && shift ;;
     *) fail "unknown option \"$1\"; see --help" 2 ;;
   esac
   [[ $run_seconds =~ ^[0-9]+$ ]] || fail "--seconds must be a whole number (got \"$run_seconds\")" 2

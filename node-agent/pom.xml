@@ -77,7 +77,7 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <executions>
-          <!-- An agent starts in two thirds of the time when its beans are worked out here; see docs/node-agent.md. -->
+          <!-- An agent starts in two thirds of the time when its beans are worked out here; see docs/reference/node-agent.md. -->
           <execution>
             <id>process-aot</id>
             <goals>

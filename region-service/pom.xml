@@ -119,9 +119,9 @@
                 <include>dev/holdfast/region/scaling/**</include>
                 <include>dev/holdfast/region/safety/**</include>
                 <include>dev/holdfast/region/evacuation/plan/**</include>
-                <include>dev/holdfast/region/load/Ra*</include>
+                <include>dev/holdfast/region/load/ResponseRate*</include>
                 <include>dev/holdfast/region/load/RegionLoads*</include>
-                <include>dev/holdfast/region/load/Traffic.class</include>
+                <include>dev/holdfast/region/load/TrafficRates*</include>
               </includes>
             </configuration>
           </execution>

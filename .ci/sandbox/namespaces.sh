@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
 # Sourced by ./kubernetes and ./docker, with $dir and $self set. Needs root, Debian 12 and cgroup v1.
-# A sandbox has its own network (isolated), mounts and pids, and cgroups below the caller's, whose limits still hold.
+# A sandbox has its own network (isolated), mounts and pids, and cgroups below the caller's, whose limits still apply.
 export PATH="$dir/conda/bin:$dir/deb/usr/bin:$dir/deb/usr/sbin:$PATH"
 cgroups=/sys/fs/cgroup
 
@@ -48,7 +48,7 @@ open_sandbox() { # Runs `$self boot $dir` as its pid 1.
   await test -e "$dir/state/initialized"
 }
 
-initialize_sandbox() { # The first thing that pid 1 does.
+initialize_sandbox() { # Runs first, as pid 1.
   [ $$ = 1 ] || exit 1
   cd "$dir/state"
   read -r pid _ </proc/self/stat && echo "$pid" >pid

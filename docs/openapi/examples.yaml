@@ -34,7 +34,7 @@ operations:
     body:
       routes: [{host: web.example.com, pathPrefix: /}]
       check: {path: /health, interval: 1s, timeout: 500ms}
-      synchronisation: {path: /health}
+      synchronization: {path: /health}
       nodes:
         - {id: web-1, region: local, zone: a, address: "127.0.0.1:8081"}
         - {id: web-2, region: local, zone: b, address: "127.0.0.1:8082", weight: 2}

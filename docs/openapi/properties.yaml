@@ -1,5 +1,20 @@
 # Description of every property, by schema. A nested record is named after its outer type followed by its own name.
-# State the unit and, for request fields, the default. See docs/api.md.
+# State the unit and, for request fields, the default. See docs/reference/api.md.
+
+ActiveFailover:
+  kind: Kind of role change.
+  formerPrimary: Primary at the start.
+  startedAt: Start time.
+  cause: Human-readable cause.
+  target: Candidate requested by the operator, if any.
+  allowDataLoss: Operator's reason for allowing data loss. Absent unless allowed.
+  lastFailedCandidate: Last candidate whose promotion timed out.
+  catchingUp: Candidate that is fetching missing WAL before promotion, if any.
+
+ActiveFailoverCatchingUp:
+  node: Node ID of the candidate.
+  source: Standby that supplies the WAL. Absent once the candidate must detach.
+  end: LSN that covers every acknowledged write.
 
 AdminStateRequest:
   adminState: >-
@@ -13,8 +28,8 @@ AgentReport:
   uptime: Agent uptime, including time spent suspended.
   cluster: Cluster ID.
   node: Node ID.
-  accepted: Highest fencing token persisted. Commands with lower tokens are rejected.
-  lastOrder: Result of the last command, if any.
+  acceptedToken: Highest fencing token persisted. Commands with lower tokens are rejected.
+  lastCommand: Result of the last command, if any.
   state: >-
     PostgreSQL state. `ABSENT` has no data directory, `CLOSED` runs but rejects clients, and `FENCED` stays stopped
     until a command starts it.
@@ -31,20 +46,20 @@ AgentReport:
   standbys: Standbys that stream from this server.
   systemIdentifier: PostgreSQL system identifier, equal on all nodes of a cluster.
   serverVersion: PostgreSQL version number, such as 180001.
-  lastFreeze: Last process pause or clock jump detected.
-  keptDirectories: Replaced data directories that are still retained.
-  restartedFor: ID of the last completed restart command.
+  lastPause: Last process pause or clock jump detected.
+  retainedDirectories: Replaced data directories that are still retained.
+  lastRestartId: ID of the last completed restart command.
   parameters: State of the declared PostgreSQL parameters.
   slots: Replication slots that Holdfast created on this server.
   exposure: Remaining lease and WAL that other nodes may lack.
 
-AgentReportFreeze:
+AgentReportProcessPause:
   at: Detection time.
-  lasted: Duration of the pause.
+  duration: Duration of the pause.
   clockMovedBy: Additional change of the wall clock. Negative if it was set back.
 
 AgentReportSender:
-  inForce: Synchronous quorum applied by every WAL sender.
+  effective: Synchronous quorum applied by every WAL sender.
   since: LSN at which that quorum took effect.
   flushed: Flush LSN of each connected standby, by node ID.
 
@@ -53,7 +68,7 @@ ApplicationSettings:
   rollout: Default rollout plan for deployments.
   stopTimeout: Time allowed for an instance to shut down before it is killed. Defaults to `30s`.
 
-ApplicationSettingsInRegion:
+ApplicationSettingsRegionSettings:
   nodes: Number of instances, or the initial number with `scaling`.
   environment: Environment variables, which override those of the release. Defaults to none.
   scaling: Autoscaling settings. Requires at least one of `nodeRate`, `latency` and `cpu`. Disabled by default.
@@ -94,14 +109,6 @@ Chart:
   archive: Packaged chart (`.tgz`).
   values: Overrides of the chart's values. Defaults to none.
 
-CheckResult:
-  name: Name of the consistency check.
-  outcome: Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming.
-  standby: Standby compared with the primary.
-  onPrimary: Last query result on the primary.
-  onStandby: Last query result on the standby.
-  detail: Reason that the check failed or was undecided.
-
 ClusterDeclaration:
   id: Cluster ID. Optional; must match the path.
   redundancy: >-
@@ -115,7 +122,7 @@ ClusterDeclaration:
   ejection: Outlier detection settings.
   limits: Concurrency and size limits, applied by each gateway separately.
   drainTimeout: Time that a drain waits for in-flight requests. Defaults to `30s`.
-  synchronisation: Endpoint that must return 200 before a joining node receives traffic. Defaults to none.
+  synchronization: Endpoint that must return 200 before a joining node receives traffic. Defaults to none.
   restart: >-
     Hook that restarts a node in a rolling restart. Defaults to none, so an operator restarts and confirms each node.
   postgresql: Makes this a managed PostgreSQL cluster.
@@ -135,7 +142,7 @@ ClusterPrimaryPause:
 ClusterSparesActivation:
   spare: Node ID of the spare.
   since: Activation time.
-  lost: Node that the spare replaces, if any.
+  replacedNode: Node that the spare replaces, if any.
 
 ClusterView:
   id: Cluster ID.
@@ -143,6 +150,13 @@ ClusterView:
   nodes: Current state of each node.
   primary: Primary state. Absent unless the cluster has a primary.
   version: Revision of the last change to this resource.
+
+CommandResponse:
+  fencingToken: Fencing token of the command.
+  outcome: Command status.
+  detail: Human-readable result or error.
+  retainedDirectory: Location of the data directory that a rewind or clone replaced.
+  report: Node state after the command. Absent when nested in a report.
 
 ConfirmRequest:
   node: >-
@@ -154,19 +168,37 @@ ConsistencyCheck:
   sql: >-
     One SELECT, without a semicolon, that returns one row. Runs read-only with the privileges of `pg_read_all_data`.
 
+ConsistencyCheckResult:
+  name: Name of the consistency check.
+  outcome: Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming.
+  standby: Standby compared with the primary.
+  onPrimary: Last query result on the primary.
+  onStandby: Last query result on the standby.
+  detail: Reason that the check failed or was undecided.
+
 Container:
   image: Image reference with a tag or digest.
   port: Port on which the container listens.
   cpu: CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none.
   memory: Memory request and limit per instance, as a Kubernetes quantity such as `512Mi`. Defaults to no limit.
 
+DataLossExposure:
+  leaseRemaining: Remaining lease time. Absent if the node needs no lease.
+  lastKnownLsn: Last end of the cluster's WAL known to this node.
+  divergedWal: Recent ranges of diverged WAL, oldest first.
+  drift: Recent changes to the node that Holdfast did not make, oldest first.
+  conditions: Conditions that affect failover and that health checks do not see.
+
+DegradeRequest:
+  reason: Reason, recorded in the journal.
+
 DeploymentActionRequest:
   reason: Reason, recorded in the journal.
 
 DeploymentRequest:
   application: Application ID.
-  release: Release to deploy. Set either this or `again`.
-  again: ID of an earlier deployment whose release is deployed again.
+  release: Release to deploy. Set either this or `redeploy`.
+  redeploy: ID of an earlier deployment whose release is deployed again.
   rollout: Rollout plan for this deployment only. Defaults to the application's plan.
 
 DeploymentView:
@@ -174,7 +206,7 @@ DeploymentView:
   application: Application ID.
   release: Release being deployed.
   rollout: Rollout plan in effect.
-  state: Overall state. `HALTED` waits for an operator after a region failed; `RETURNING` is a rollback in progress.
+  state: Overall state. `HALTED` waits for an operator after a region failed; `ROLLING_BACK` is a rollback in progress.
   regions: Progress by region ID.
   startedBy: User or service that started it.
   startedAt: Start time.
@@ -182,13 +214,13 @@ DeploymentView:
   outcome: Explanation of the state. Absent while the deployment runs normally.
   version: Revision of the last change to this resource.
 
-DivergedTail:
+DivergedWal:
   epoch: Epoch in which the diverged WAL was replaced.
   extent: Range of the diverged WAL, if known.
-  kept: Directory on the node that holds the old data while the agent retains it.
-  how: Whether the node was rewound or cloned, and why.
+  retainedDirectory: Directory on the node that holds the old data while the agent retains it.
+  rejoinMethod: Whether the node was rewound or cloned, and why.
 
-DivergedTailExtent:
+DivergedWalExtent:
   from: LSN at which the histories diverged.
   end: End LSN of the last complete record.
   transactions: Number of commits in the range, acknowledged or not.
@@ -216,10 +248,19 @@ Ejection:
   maxEjectionTime: Maximum duration of an ejection. Defaults to `5m`.
   maxEjectionPercent: Maximum percentage of serving nodes ejected at once. Defaults to `50`.
 
+EvacuationImpact:
+  nodes: Number of nodes expected to serve in the region.
+  requestsPerSecond: Requests per second that would move to other regions.
+  share: The region's percentage of total traffic, if known.
+  utilization: Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`.
+  overloaded: Clusters that would exceed their capacity.
+  withoutRedundancy: Clusters that would have at most one serving node.
+  primaries: Clusters whose primary is in the region.
+
 EvacuationPlan:
   stages: Cumulative percentage of traffic moved at each stage, increasing to 100. Defaults to `[10, 25, 50, 100]`.
   hold: Time that each stage must stay healthy. Defaults to `1m`.
-  maxUtilisation: >-
+  maxUtilization: >-
     Maximum utilization of the other regions, in percent. A stage that would exceed it waits. Defaults to `85`.
   movePrimaries: Whether database primaries switch over to other regions. Defaults to `true`.
   primaries: Clusters whose primaries move first, in sequence. Defaults to all, sorted by ID.
@@ -232,13 +273,14 @@ EvacuationRequest:
 EvacuationView:
   id: Evacuation ID.
   region: Region ID.
-  cause: "`ORDERED` by an operator, or started by a region `FAILURE`. Only the latter fails back automatically."
-  phase: Current phase. `LEAVING` drains traffic, `AWAY` is fully evacuated, and `RETURNING` fails back.
+  cause: >-
+    `MANUAL` if an operator started it, or `FAILURE` if the region failed. Only the latter fails back automatically.
+  phase: Current phase. `DRAINING` moves traffic out, `EVACUATED` has moved all of it, and `FAILING_BACK` restores it.
   moved: Percentage of the region's traffic that is routed elsewhere.
   paused: Whether an operator has paused the evacuation.
   status: Human-readable progress or result.
   since: Start time of the current phase or stage.
-  fitSince: Time since which the evacuated region, or the current stage, has been healthy.
+  healthySince: Time since which the evacuated region, or the current stage, has been healthy.
   impact: Impact estimated at the start.
   plan: Plan in effect.
   startedBy: User or service that started it.
@@ -249,48 +291,15 @@ EvacuationView:
 
 ExplanationView:
   primary: Stored primary state. Absent before bootstrap.
-  promise: Guarantee that holds in the current phase.
+  phaseDescription: Guarantee that holds in the current phase.
   verdict: Observers' verdict on the primary.
   next: Transitions that would happen now, with reasons.
-  orders: Commands that would be sent now.
-  inaction: Reason that the primary is not being replaced despite a fault.
-  automaticFailover: Reason that automatic failover would not start if the primary failed now. Absent if it would.
-  silent: Error for each unreachable agent, by node ID.
+  commands: Commands that would be sent now.
+  blockedReason: Reason that the primary is not being replaced despite a fault.
+  automaticFailoverBlockedReason: >-
+    Reason that automatic failover would not start if the primary failed now. Absent if it would.
+  unreachable: Error for each unreachable agent, by node ID.
   nodes: Report of each agent, by node ID.
-
-Exposure:
-  lease: Remaining lease time. Absent if the node needs no lease.
-  knownEnd: Last end of the cluster's WAL known to this node.
-  diverged: Recent ranges of diverged WAL, oldest first.
-  drift: Recent changes to the node that Holdfast did not make, oldest first.
-  conditions: Conditions that affect failover and that health checks do not see.
-
-NodeConditions:
-  writesStalledFor: Time for which storage has completed no write. Absent until the agent's write timeout has passed.
-  applyDelay: Value of `recovery_min_apply_delay`.
-  logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
-  commandFailure: Error of a command that has failed repeatedly. Absent if there is none.
-  obstacle: Fault that would make the node fail its part in a failover. Absent if there is none.
-  confirmed: Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary.
-
-FailoverReadiness:
-  status: >-
-    `READY` if an automatic failover would restore writes, `AT_RISK` if it would but there are warnings, otherwise
-    `NOT_READY`.
-  dataLoss: Acknowledged writes that the loss of the primary would cost. `POSSIBLE` applies to `ASYNC` durability.
-  candidate: Standby that would most likely be promoted. Absent if there is none.
-  summary: Human-readable result.
-  conditions: Obstacles, followed by warnings.
-
-FailoverReadinessCondition:
-  type: Kind of condition.
-  blocking: Whether the condition makes the status `NOT_READY`.
-  node: Affected node. Absent if the condition concerns the whole cluster.
-  reason: Human-readable observation.
-  remedy: What an operator can do about it.
-
-DegradeRequest:
-  reason: Reason, recorded in the journal.
 
 FailoverHook:
   name: Name, unique within the cluster.
@@ -298,7 +307,7 @@ FailoverHook:
   when: When the hook is called. A switchover waits for `BEFORE` hooks; a failover does not.
   timeout: Total time allowed, including retries. Defaults to `2s` for `BEFORE`, `10s` for `AFTER`.
   onFailure: >-
-    `CONTINUE` records the failure. `REFUSE` aborts a switchover, but never a failover. Defaults to `CONTINUE`.
+    `CONTINUE` records the failure. `ABORT` aborts a switchover, but never a failover. Defaults to `CONTINUE`.
   authorization: >-
     Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to
     none.
@@ -339,22 +348,38 @@ FailoverPolicyVerification:
   checks: Queries that must return the same result on the new primary and a standby. Defaults to none.
   timeout: Time allowed for each query, and for the standby to catch up before it. Defaults to `5s`.
 
+FailoverReadiness:
+  status: >-
+    `READY` if an automatic failover would restore writes, `AT_RISK` if it would but there are warnings, otherwise
+    `NOT_READY`.
+  dataLoss: Acknowledged writes that the loss of the primary would cost. `POSSIBLE` applies to `ASYNC` durability.
+  candidate: Standby that would most likely be promoted. Absent if there is none.
+  summary: Human-readable result.
+  conditions: Blocking conditions, followed by warnings.
+
+FailoverReadinessCondition:
+  type: Kind of condition.
+  blocking: Whether the condition makes the status `NOT_READY`.
+  node: Affected node. Absent if the condition concerns the whole cluster.
+  reason: Human-readable observation.
+  remedy: What an operator can do about it.
+
 FailoverReport:
   id: Failover ID, formed from the cluster ID and the starting epoch, such as `db-failover-2`.
   cluster: Cluster ID.
-  state: Current state. `IN_DOUBT` completed, but a consistency check differed or failed; `GIVEN_UP` was aborted.
+  state: Current state. `CONSISTENCY_CHECK_FAILED` means that the failover completed, but a check differed or failed.
   kind: One of `AUTOMATIC_FAILOVER`, `MANUAL_FAILOVER`, `SWITCHOVER` and `SPARE_ACTIVATION`.
   operation: Human-readable kind and cause.
   startedBy: User or service that started it.
   allowDataLoss: Operator's reason for allowing data loss. Absent unless allowed.
-  former: Previous primary, or the node that a spare replaces.
+  formerPrimary: Previous primary, or the node that a spare replaces.
   primary: New primary or activated spare, once there is one.
   attempts: Number of candidate selections. More than 1 if a promotion failed.
   suspectedAt: Time at which the failure was detected. Absent for manual requests.
   startedAt: Start time.
   endedAt: End time. Absent until it has ended.
-  loss: Human-readable data loss, or its upper bound until the former primary rejoins.
-  lost: Measured data loss for each former primary.
+  dataLossSummary: Human-readable data loss, or its upper bound until the former primary rejoins.
+  dataLoss: Measured data loss for each former primary.
   rejoined: Replaced nodes that have rejoined, oldest first.
   verification: Results of the checks after promotion.
   phases: Phases in chronological order.
@@ -363,26 +388,26 @@ FailoverReport:
     write on the new primary.
   revisions: Revisions of the related journal events.
 
-FailoverReportLost:
+FailoverReportDataLoss:
   node: Former primary.
   bytes: WAL missing from the new primary, in bytes. Absent if unknown.
   transactions: Number of commits in that WAL, acknowledged or not. Absent if unknown.
-  kept: Directory on the node that holds the old data while the agent retains it.
+  retainedDirectory: Directory on the node that holds the old data while the agent retains it.
   foundAt: Time of the measurement.
-  told: Human-readable summary.
+  message: Human-readable summary.
   revision: Revision of the journal event.
 
 FailoverReportPhase:
   name: One of `detect`, `fence`, `promote`, `route`, `verify` and `recover`.
-  began: Start time.
-  took: Duration. Absent while the phase is in progress.
+  startedAt: Start time.
+  duration: Duration. Absent while the phase is in progress.
 
-FailoverReportRejoined:
+FailoverReportRejoinedNode:
   node: Node ID.
-  how: Whether the node resumed streaming, was rewound or was cloned.
+  rejoinMethod: Whether the node resumed streaming, was rewound or was cloned.
   bytes: Diverged WAL, in bytes. Absent if unknown.
   transactions: Number of commits in the diverged WAL. These were not necessarily acknowledged.
-  kept: Directory on the node that holds the old data while the agent retains it.
+  retainedDirectory: Directory on the node that holds the old data while the agent retains it.
   at: Time at which the node rejoined.
 
 FailoverReportVerification:
@@ -412,6 +437,10 @@ FaultRequest:
   percent: Percentage of requests affected. Defaults to `100`.
   for: Duration of the fault, from `1s` to `24h`. Required.
 
+FencingToken:
+  epoch: Fencing epoch.
+  step: Counter that increases with each change of the primary state, across epochs.
+
 FieldError:
   field: Field path such as `nodes[2].address`, or the name of a parameter or header.
   message: Rule that the value violates.
@@ -419,7 +448,7 @@ FieldError:
 FlapDamping:
   limit: Number of transitions to `DOWN` within `window` that triggers damping. Defaults to `3`.
   window: Period over which transitions are counted. Defaults to `10m`.
-  proof: Time for which a damped node must pass every check. Defaults to `5m`.
+  recoveryPeriod: Time for which a damped node must pass every check. Defaults to `5m`.
 
 GatewayClusterView:
   cluster: Cluster ID.
@@ -440,7 +469,7 @@ GatewayNodeView:
 GatewayTrafficView:
   global: Whether this gateway routes to regional gateways, which count the same requests again.
   region: Region of this gateway, if configured.
-  led: Request counters by cluster and region since the gateway started.
+  forwarded: Request counters by cluster and region since the gateway started.
   distances: Connection measurements by region.
 
 GatewayTrafficViewDistance:
@@ -448,31 +477,16 @@ GatewayTrafficViewDistance:
   latency: Time to connect. Absent without a recent connection.
   lossPercent: Percentage of connection attempts that failed.
 
-GatewayTrafficViewLed:
+GatewayTrafficViewForwarded:
   cluster: Cluster ID.
   region: Destination region.
-  answers: Cumulative number of completed attempts, including those without a response.
+  responses: Cumulative number of completed attempts, including those without a response.
   errors: Cumulative number of attempts with a 5xx status or no response.
-  waited: Cumulative response time of all attempts.
+  totalLatency: Cumulative response time of all attempts.
 
 GrpcCheck:
   service: Service name to check. Defaults to empty, which checks the whole server.
   tls: Whether to connect with TLS. Defaults to `false`.
-
-Handover:
-  kind: Kind of role change.
-  former: Primary at the start.
-  startedAt: Start time.
-  cause: Human-readable cause.
-  target: Candidate requested by the operator, if any.
-  allowDataLoss: Operator's reason for allowing data loss. Absent unless allowed.
-  lastTried: Last candidate whose promotion timed out.
-  catchingUp: Candidate that is fetching missing WAL before promotion, if any.
-
-HandoverCatchingUp:
-  node: Node ID of the candidate.
-  source: Standby that supplies the WAL. Absent once the candidate must detach.
-  end: LSN that covers every acknowledged write.
 
 HashKey:
   header: Name of the header to hash. Requests without it use the client address.
@@ -527,7 +541,7 @@ HookRun:
   from: Previous primary, or the node that a spare replaces.
   to: New primary, requested candidate or activated spare.
   reason: Cause of the failover.
-  refused: Reason that the hook rejected the switchover, if it did.
+  rejectionReason: Reason that the hook rejected the switchover, if it did.
 
 HostDeclaration:
   id: Host ID. Optional; must match the path.
@@ -557,15 +571,6 @@ HttpCheck:
   expectedPattern: RE2 expression that must match in the first 64 KiB of the body. Defaults to none.
   expectedJson: Required values in the body, by JSONPath. Defaults to none.
 
-Impact:
-  nodes: Number of nodes expected to serve in the region.
-  requestsPerSecond: Requests per second that would move to other regions.
-  share: The region's percentage of total traffic, if known.
-  utilisation: Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`.
-  overloaded: Clusters that would exceed their capacity.
-  withoutRedundancy: Clusters that would have at most one serving node.
-  primaries: Clusters whose primary is in the region.
-
 Instance:
   node: Node ID of the instance.
   application: Application ID.
@@ -594,9 +599,32 @@ Limits:
   clusterRequests: Maximum in-flight requests to the cluster. Excess requests receive 503. Unlimited by default.
   adaptive: Whether to limit concurrency automatically when requests queue up. Defaults to `false`.
   bodySize: Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting.
-  nodeSilence: Idle timeout while reading a response body. Defaults to no cluster-specific limit.
+  streamIdleTimeout: Idle timeout while reading a response body. Defaults to no cluster-specific limit.
   nodeRate: >-
     Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default.
+
+MaintenanceTasks:
+  clones: Pending reinitializations, by node ID.
+  restarts: Latest restart of each node, by node ID.
+  rollout: Progress of applying the declared parameters, if any.
+
+MaintenanceTasksClone:
+  since: Fencing token of the request. Earlier clones do not satisfy it.
+  by: User who requested the clone.
+  reason: Reason given.
+
+MaintenanceTasksRestart:
+  id: Restart ID. A server restarts at most once per ID.
+  by: User or service that requested the restart.
+  until: Deadline after which the restart is aborted.
+  state: "`REQUESTED` while the restart is pending, then `DONE` or `ABORTED`."
+  detail: Reason that the restart was aborted. Otherwise empty.
+
+MaintenanceTasksRollout:
+  digest: Digest of the declared parameters.
+  names: Parameters being set or removed.
+  stage: Progress. `STOPPED` means that a server rejected the parameters.
+  detail: Reason that the rollout stopped. Otherwise empty.
 
 MasterSwitchRequest:
   state: New state. The rule's routing controls can change only while it is `ON`.
@@ -608,11 +636,19 @@ MemberState:
   postgres: PostgreSQL state. Absent if the agent was unreachable.
   role: Replication role. Absent if the agent was unreachable.
   position: Timeline and flush LSN, if known.
-  follows: Whether the node streams from the new primary.
+  following: Whether the node streams from the new primary.
 
 MirrorSettings:
   cluster: Cluster that receives the mirrored requests. Its responses are discarded.
   percent: Percentage of requests mirrored. Defaults to `100`.
+
+NodeConditions:
+  writesStalledFor: Time for which storage has completed no write. Absent until the agent's write timeout has passed.
+  applyDelay: Value of `recovery_min_apply_delay`.
+  logicalSlots: Logical replication slots that the node has as the primary, or would keep if it were promoted.
+  commandFailure: Error of a command that has failed repeatedly. Absent if there is none.
+  blockedReason: Fault that would make the node fail its part in a failover. Absent if there is none.
+  confirmed: Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary.
 
 NodeDeclaration:
   id: Node ID. Required inside a cluster declaration; otherwise optional and must match the path.
@@ -666,12 +702,12 @@ NodeOperationRequest:
 
 NodeParameters:
   digest: Digest of the configured parameters. Empty during a change.
-  refused: Latest rejected parameter set, if any.
+  rejected: Latest rejected parameter set, if any.
   pendingRestart: Parameters that take effect only after a restart.
-  ceilings: >-
+  hotStandbyLimits: >-
     Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`.
 
-NodeParametersRefused:
+NodeParametersRejectedParameters:
   digest: Digest of the rejected parameter set.
   reason: Error reported by PostgreSQL.
 
@@ -683,10 +719,10 @@ NodeTls:
 NodeTrafficView:
   node: Node ID.
   takesTraffic: Whether the routing table allows new requests to the node.
-  left: Number of in-flight requests and open connections.
-  answers: Cumulative number of completed attempts, including those without a response.
+  inFlight: Number of in-flight requests and open connections.
+  responses: Cumulative number of completed attempts, including those without a response.
   errors: Cumulative number of attempts with a 5xx status or no response.
-  waited: Cumulative response time of all attempts.
+  totalLatency: Cumulative response time of all attempts.
 
 NodeView:
   id: Node ID.
@@ -701,7 +737,7 @@ NodeView:
   adminState: >-
     Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE`
     is out of service.
-  phase: "`SYNCHRONISING` while the node joins, then `SERVING`."
+  phase: "`SYNCHRONIZING` while the node joins, then `SERVING`."
   health: Verdict of the observer quorum.
   degraded: Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share.
   takesTraffic: Whether the node is eligible for traffic. A gateway may still have ejected it.
@@ -719,11 +755,6 @@ ObserverView:
   votes: Whether the observer's opinions count, which requires that it is live and not isolated.
   declaredObservers: Total number of observers in this observer's configuration.
   heartbeatAt: Time of the last heartbeat.
-
-OpenLoss:
-  former: Former primary.
-  epoch: Epoch in which the new primary was designated.
-  proven: Whether the new primary is proven to hold every acknowledged write.
 
 OperationPlanView:
   type: Operation type.
@@ -760,17 +791,6 @@ OperationView:
   outcome: Human-readable result.
   version: Revision of the last change to this resource.
 
-OrderAnswer:
-  number: Fencing token of the command.
-  outcome: Command status.
-  detail: Human-readable result or error.
-  keptDirectory: Location of the data directory that a rewind or clone replaced.
-  report: Node state after the command. Absent when nested in a report.
-
-OrderNumber:
-  epoch: Fencing epoch.
-  step: Counter that increases with each change of the primary state, across epochs.
-
 Page:
   items: Items on this page.
   next: Cursor to send as `after` for the next page. Absent on the last page.
@@ -781,11 +801,11 @@ ParametersView:
   rollout: Progress of applying the parameters, if any were declared.
   nodes: Parameter state of each node.
 
-ParametersViewOfNode:
+ParametersViewNodeParameterStatus:
   node: Node ID.
   current: Whether exactly the declared parameters are configured and in effect.
   parameters: State reported by the agent. Absent if it is unreachable.
-  silent: Error from contacting the node's agent. Absent if it responded.
+  error: Error from contacting the node's agent. Absent if it responded.
 
 PauseRequest:
   reason: Reason for the pause, shown to other operators.
@@ -793,17 +813,27 @@ PauseRequest:
 PauseView:
   paused: Global pause, if any. Clusters can also be paused individually.
 
+PendingDataLossCheck:
+  formerPrimary: Former primary.
+  epoch: Epoch in which the new primary was designated.
+  provenLossless: Whether the new primary is proven to hold every acknowledged write.
+
+PendingSpareWorkTakeover:
+  epoch: Epoch in which the activation started.
+  spare: Node ID of the spare.
+  replacedNode: Node that the spare replaces, if any.
+  cause: Human-readable cause.
+  step: Current step.
+  since: Start time of the step.
+  blocked: Reason that the step is overdue, if it is.
+
 PodSet:
   application: Application ID.
   region: Region ID.
   release: Number of the deployment that created it.
   replicas: Desired number of pods.
-  leaving: Draining nodes, which are removed first.
+  draining: Draining nodes, which are removed first.
   version: Revision of the last change to this resource.
-
-Position:
-  timeline: PostgreSQL timeline ID.
-  flushed: Last LSN flushed to disk.
 
 PostgresCheck:
   user: Login role. Its password is `check.authorization`.
@@ -832,14 +862,14 @@ PostgresSettingsListeners:
 PrimaryStatus:
   phase: Failover phase. `STEADY` is normal operation.
   since: Start time of the phase.
-  promise: Guarantee that holds in the current phase.
+  phaseDescription: Guarantee that holds in the current phase.
   epoch: Fencing epoch.
   primary: Node ID of the primary.
-  claimed: Synchronous quorum guaranteed to hold every acknowledged write. Absent for webhook clusters.
+  guaranteed: Synchronous quorum guaranteed to hold every acknowledged write. Absent for webhook clusters.
   blocked: Reason that failover is blocked, if it is.
   paused: Pause of automatic failover for this cluster. Absent unless paused.
   scheduled: Scheduled switchover, if any.
-  openLosses: Former primaries that must rejoin before data loss can be measured.
+  pendingDataLossChecks: Former primaries that must rejoin before data loss can be measured.
   durabilityRisks: Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
 
 PrimaryStatusBlocked:
@@ -854,18 +884,18 @@ PrimaryView:
   since: Start time of the phase.
   primary: The only node allowed to be primary in this epoch.
   confirmed: Whether the node has been observed as primary since its designation.
-  claimed: Synchronous quorum guaranteed to hold every acknowledged write.
-  wanted: Synchronous quorum that PostgreSQL is configured to wait for.
+  guaranteed: Synchronous quorum guaranteed to hold every acknowledged write.
+  desired: Synchronous quorum that PostgreSQL is configured to wait for.
   durability: Durability currently in effect.
   durabilityRisks: Reasons why the synchronous quorum may lack acknowledged writes. Empty if there are none.
   lease: Time that the primary may run without contact with a controller. Absent if it needs no lease.
-  openLosses: Former primaries that must rejoin before data loss can be measured.
-  handover: Failover or switchover in progress, if any.
+  pendingDataLossChecks: Former primaries that must rejoin before data loss can be measured.
+  activeFailover: Failover or switchover in progress, if any.
   blocked: Reason that failover is blocked, if it is.
-  doubtful: Nodes that must be reinitialized before they count as standbys.
-  servicing: Clones, restarts and parameter changes.
+  pendingReinit: Nodes that must be reinitialized before they count as standbys.
+  maintenanceTasks: Clones, restarts and parameter changes.
   paused: Pause of automatic failover for this cluster. Absent unless paused.
-  pausedEverywhere: Pause of automatic failover for all clusters. Absent unless paused.
+  globalPause: Pause of automatic failover for all clusters. Absent unless paused.
   scheduled: Scheduled switchover, if any.
   hooks: Pending hook calls, and hooks that rejected the switchover.
   warnings: Side effects of the request, such as logical replication slots that are lost. Empty in `GET` responses.
@@ -884,7 +914,7 @@ Problem:
   detail: Human-readable cause and remedy.
   code: Stable, machine-readable error code.
   errors: Invalid fields. Empty if the error concerns no particular field.
-  refusal: Rejection code. Present when `code` is `failover-refused`.
+  rejection: Rejection code. Present when `code` is `failover-rejected`.
   traceId: Trace ID that identifies the request in logs.
 
 Publication:
@@ -908,16 +938,16 @@ PublicationView:
   epoch: Current epoch. Absent while the primary is uncertain.
   primary: Address to publish for the primary.
   standbys: Addresses to publish for read-only clients.
-  places: State of each DNS or Kubernetes target.
+  providers: State of each DNS or Kubernetes provider.
 
-PublicationViewPlace:
-  name: Name of the target.
+PublicationViewProvider:
+  name: Name of the provider.
   state: >-
-    `IN_FORCE` is up to date, `BEHIND` awaits an update, and `KEPT` is left unchanged while the primary is uncertain.
+    `IN_EFFECT` is up to date, `BEHIND` awaits an update, and `RETAINED` is unchanged while the primary is uncertain.
   epoch: Published epoch. Absent if nothing is published.
   published: Published addresses, by name.
-  wanted: Desired addresses, by name. Absent while the primary is uncertain.
-  trouble: Error from contacting the target.
+  desired: Desired addresses, by name. Absent while the primary is uncertain.
+  error: Error from contacting the provider.
 
 RateLimit:
   requests: Requests allowed per client and gateway in each period. Excess requests receive 429.
@@ -930,10 +960,6 @@ RateLimitClient:
 
 RedisCheck:
   role: Required replication role. Defaults to any.
-
-Refusal:
-  code: Machine-readable reason.
-  reason: Human-readable reason.
 
 RegionDeclaration:
   id: Region ID. Optional; must match the path.
@@ -953,7 +979,7 @@ RegionHealthView:
 
 RegionMatrixView:
   links: Connectivity between regions, measured by regional gateways.
-  sights: Reachability of each region from each observer.
+  reachability: Reachability of each region from each observer.
   replication: Replication state of databases that span regions.
 
 RegionMatrixViewLink:
@@ -962,7 +988,7 @@ RegionMatrixViewLink:
   latency: Lowest time to connect among the source region's gateways. Absent if none can connect.
   lossPercent: Highest percentage of failed connection attempts among those gateways.
 
-RegionMatrixViewSight:
+RegionMatrixViewReachability:
   observer: Observer ID.
   location: Location from which the observer runs its checks.
   votes: Whether the observer's opinions count, which requires that it is live and not isolated.
@@ -973,8 +999,8 @@ RegionMatrixViewSight:
 RegionPreference:
   policy: >-
     Selects the preferred region by node weights (`WEIGHTED`), declared sequence (`PRIORITY`), connect time (`LATENCY`),
-    client subnet (`GEOGRAPHIC`) or gateway location (`OWN`). Defaults to `WEIGHTED`.
-  order: Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `OWN`. Unlisted regions come last.
+    client subnet (`GEOGRAPHIC`) or gateway location (`LOCAL`). Defaults to `WEIGHTED`.
+  order: Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `LOCAL`. Unlisted regions come last.
   clients: Preferred region by client CIDR for `GEOGRAPHIC`. The longest prefix wins.
 
 RegionView:
@@ -994,9 +1020,13 @@ RegionalCheck:
   fall: Overrides `check.fall` in this region.
   degradedAfter: Overrides `check.degradedAfter` in this region.
 
-ReinitialiseRequest:
+ReinitializeRequest:
   reason: Reason, recorded in the journal.
   epoch: Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
+
+Rejection:
+  code: Machine-readable reason.
+  reason: Human-readable reason.
 
 Release:
   version: Free-form version label.
@@ -1008,7 +1038,7 @@ Release:
   container: Container to run in Kubernetes.
   chart: Helm chart with one Deployment to run in Kubernetes.
 
-ReloadAnswer:
+ReloadResponse:
   pendingRestart: Parameters that take effect only after a restart.
   errors: Rejected settings, each with file, line, name and reason. The previous values stay in effect.
   failure: Reason that the files were not reloaded. Absent on success.
@@ -1017,10 +1047,10 @@ ReloadView:
   cluster: Cluster ID.
   nodes: Result for each node.
 
-ReloadViewOfNode:
+ReloadViewNodeReloadResult:
   node: Node ID.
   result: Reload result. Absent in a dry run or if the agent is unreachable.
-  silent: Error from contacting the node's agent. Absent if it responded.
+  error: Error from contacting the node's agent. Absent if it responded.
 
 ReplicationView:
   cluster: Cluster ID.
@@ -1032,7 +1062,7 @@ ReplicationViewStandby:
   node: Node ID.
   region: Region ID.
   lagBytes: WAL not yet flushed by the standby, in bytes. Absent if unknown.
-  receives: Whether the standby is streaming WAL.
+  streaming: Whether the standby is streaming WAL.
 
 Resources:
   cpu: CPU request per instance, as a Kubernetes quantity such as `500m`. Defaults to none.
@@ -1072,13 +1102,12 @@ RollingRestartRequest:
 
 Rollout:
   phase: >-
-    Phase in this region. `KEEPING` retains the old instances for a fast rollback; `RETURNING` and `RETURNED` are a
-    rollback in progress and completed.
-  before: Number of the region's previous deployment, if any.
+    Phase in this region. `AWAITING_SCALE_DOWN` retains the old instances for a fast rollback.
+  previousRelease: Number of the region's previous deployment, if any.
   step: Current strategy step, starting at 0.
   share: Percentage of the region's traffic routed to the new release.
   since: Start time of the phase or step.
-  holding: Time since which the step's instances have been ready.
+  holdingSince: Time since which the step's instances have been ready.
   ready: Highest number of instances of the target release that were ready at once.
   progressedAt: Time of the last progress.
   promoted: Whether an operator has ended the current hold.
@@ -1118,7 +1147,7 @@ RoutingControlsRequest:
   controls: Changes to apply atomically.
   reason: Reason, recorded in the journal. Required with `force` or `override`.
 
-RoutingControlsRequestTurn:
+RoutingControlsRequestControlUpdate:
   id: Control ID, as `region` or `region/cluster`.
   state: New state. `OFF` stops new requests.
   share: Percentage of its normal traffic that the region receives. Defaults to `100`.
@@ -1162,47 +1191,15 @@ ServerRestartRequest:
   healthyTimeout: >-
     Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`).
 
-Servicing:
-  clones: Pending reinitializations, by node ID.
-  restarts: Latest restart of each node, by node ID.
-  rollout: Progress of applying the declared parameters, if any.
-
-ServicingClone:
-  since: Fencing token of the request. Earlier clones do not satisfy it.
-  by: User who requested the clone.
-  reason: Reason given.
-
-ServicingRestart:
-  id: Restart ID. A server restarts at most once per ID.
-  by: User or service that requested the restart.
-  until: Deadline after which the restart is aborted.
-  state: "`ORDERED` is pending, `DONE` is completed, and `GIVEN_UP` is aborted."
-  detail: Reason that the restart was aborted. Otherwise empty.
-
-ServicingRollout:
-  digest: Digest of the declared parameters.
-  names: Parameters being set or removed.
-  stage: Progress. `STOPPED` means that a server rejected the parameters.
-  detail: Reason that the rollout stopped. Otherwise empty.
-
 SpareSettings:
   required: Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares.
-  stabilisation: Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`.
-
-SpareWorkTakeover:
-  epoch: Epoch in which the activation started.
-  spare: Node ID of the spare.
-  lost: Node that the spare replaces, if any.
-  cause: Human-readable cause.
-  step: Current step.
-  since: Start time of the step.
-  blocked: Reason that the step is overdue, if it is.
+  stabilization: Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`.
 
 SparesStatus:
   epoch: Counter that increases with each activation or release.
-  lacking: Number of missing nodes for which no spare is left.
+  shortfall: Number of missing nodes for which no spare is left.
   active: Spares that receive traffic.
-  called: Spares whose activation through webhooks is in progress.
+  activating: Spares whose activation through webhooks is in progress.
   paused: Pause of automatic failover for this cluster. Absent unless paused.
 
 SparesView:
@@ -1210,13 +1207,13 @@ SparesView:
   epoch: Counter that increases with each activation or release.
   required: Number of nodes that must receive traffic.
   serving: Number of nodes that receive traffic, including active spares.
-  lacking: Number of missing nodes for which no spare is left.
+  shortfall: Number of missing nodes for which no spare is left.
   active: Spares that receive traffic.
-  called: Spares whose activation through webhooks is in progress.
+  activating: Spares whose activation through webhooks is in progress.
   rejoining: Released spares and fenced nodes that have yet to rejoin.
   ready: Spares available for activation.
   paused: Pause of automatic failover for this cluster. Absent unless paused.
-  pausedEverywhere: Pause of automatic failover for all clusters. Absent unless paused.
+  globalPause: Pause of automatic failover for all clusters. Absent unless paused.
   next: Human-readable decisions that would be made now.
 
 StandbyView:
@@ -1227,12 +1224,12 @@ StandbyView:
   written: Last LSN written by the standby.
   flushed: Last LSN flushed by the standby.
   replayed: Last LSN replayed by the standby.
-  silentMillis: Time since the standby's last reply, in milliseconds.
+  millisSinceLastReply: Time since the standby's last reply, in milliseconds.
 
 StatusView:
   tableRevision: Revision of this gateway's routing table.
-  storeInContact: Whether the store is reachable. If not, this is the last known state.
-  pausedEverywhere: Pause of automatic failover for all clusters. Absent unless paused.
+  storeReachable: Whether the store is reachable. If not, this is the last known state.
+  globalPause: Pause of automatic failover for all clusters. Absent unless paused.
   regions: Status of each region.
   clusters: Status of each cluster.
 
@@ -1259,7 +1256,7 @@ StatusViewNodeStatus:
   adminState: >-
     Administrative state. `ENABLED` may receive traffic, `DRAINING` only finishes in-flight requests, and `MAINTENANCE`
     is out of service.
-  phase: "`SYNCHRONISING` while the node joins, then `SERVING`."
+  phase: "`SYNCHRONIZING` while the node joins, then `SERVING`."
   health: Verdict of the observer quorum.
   degraded: Whether the observers consider the node degraded, which reduces it to a tenth of its traffic share.
   since: Time of the last verdict change.
@@ -1280,7 +1277,7 @@ StatusViewRegionStatus:
 StickyCookie:
   name: Cookie name.
   maxAge: Cookie lifetime, up to `400d`. By default, it expires when the browser closes.
-  keeps: Whether clients stay on a node or in a region. Defaults to `NODE`.
+  scope: Whether clients stay on a node or in a region. Defaults to `NODE`.
 
 Strategy:
   type: Deployment strategy. Defaults to `ROLLING`.
@@ -1309,18 +1306,22 @@ SwitchoverRequest:
   reason: Reason, recorded in the journal.
   epoch: Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch.
 
-SynchronisationHook:
+SyncQuorum:
+  required: Number of standbys that must flush a commit before it is acknowledged. 0 gives no guarantee.
+  standbys: Standbys that count toward the quorum.
+
+SynchronizationHook:
   path: Path on the node that is polled with GET until it returns 200.
   interval: Time between requests. Defaults to `1s`.
   timeout: Timeout of one request. Defaults to `2s`.
 
-Synchronous:
-  required: Number of standbys that must flush a commit before it is acknowledged. 0 gives no guarantee.
-  standbys: Standbys that count toward the quorum.
-
-TalkCheck:
+TcpCheck:
   send: Text sent after connecting. Defaults to none.
   expect: Text required in the response. Defaults to none, so connecting is sufficient.
+
+WalPosition:
+  timeline: PostgreSQL timeline ID.
+  flushed: Last LSN flushed to disk.
 
 WebhookSettings:
   fence: >-

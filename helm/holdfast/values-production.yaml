@@ -1,5 +1,5 @@
 # A redundant installation across three zones, with an external store. Copy this file and replace the example values.
-# Create the three Secrets first, as docs/install/kubernetes.md describes.
+# Create the three Secrets first, as docs/getting-started/kubernetes.md describes.
 image:
   registry: registry.example.com/holdfast
 

@@ -80,8 +80,8 @@ store:
     limits: {memory: 1Gi}
   pod: {}
 
-# Each component takes `config`, which becomes its application.yaml (see docs/configuration.md), and `pod`, which is
-# merged over the top-level `pod`.
+# Each component takes `config`, which becomes its application.yaml (see docs/reference/configuration.md), and `pod`,
+# which is merged over the top-level `pod`.
 
 # gateway-service: HTTP and PostgreSQL traffic, the API, Swagger UI and the console.
 gateway:
@@ -108,7 +108,7 @@ gateway:
 
 # health-service: health checks and verdicts.
 health:
-  # An odd number: a majority of the observers makes a verdict.
+  # An odd number: a verdict requires a majority of the observers.
   replicas: 1
   resources:
     requests: {cpu: 100m, memory: 384Mi}

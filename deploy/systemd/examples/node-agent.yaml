@@ -14,7 +14,7 @@ holdfast:
     state-directory: ${STATE_DIRECTORY}
     postgres:
       # From postgresql.env.
-      programs: ${PGBIN}
+      bin-dir: ${PGBIN}
       data-directory: ${PGDATA}
       # Remove if postgresql.conf is in the data directory.
       configuration-directory: /etc/postgresql/15/main

@@ -1,4 +1,4 @@
-# What both planes share. Each plane adds its own: data-plane.yaml and control-plane.yaml.
+# Settings shared by both planes. See data-plane.yaml and control-plane.yaml for the settings of each plane.
 spring:
   application:
     name: gateway-service

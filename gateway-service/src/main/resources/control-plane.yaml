@@ -16,14 +16,14 @@ spring:
               type: fixed
               max-connections: 500
               acquire-timeout: 5000
-              # Services close idle connections after 60 s or so; one that is used must not be about to be closed.
+              # Services close idle connections after about 60 s. Evict them earlier, so that a request never races a close.
               max-idle-time: 20s
 server:
   port: ${holdfast.gateway.control-port}
-  # On Kubernetes Spring Boot would otherwise believe the X-Forwarded-* headers of whoever sends them.
+  # On Kubernetes, Spring Boot would otherwise trust X-Forwarded-* headers from any client.
   forward-headers-strategy: none
   netty:
-    # Of a connection on which no request is under way.
+    # Applies to connections with no in-flight request.
     idle-timeout: 75s
 springdoc:
   # Otherwise records with the same simple name silently share one schema.

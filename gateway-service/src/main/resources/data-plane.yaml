@@ -3,18 +3,18 @@ spring:
     banner-mode: "off"
   web:
     resources:
-      # Or the data port would serve what lies in the class path, such as the Swagger UI.
+      # Otherwise the data port would serve classpath resources such as Swagger UI.
       add-mappings: false
   cloud:
     gateway:
       server:
         webflux:
-          # One route stands for all clusters, so its filters are always the same.
+          # A single route handles all clusters, so its filters never change.
           route-filter-cache-enabled: true
           predicate:
             weight:
               enabled: false
-          # Steps that a request doesn't need: its node comes from the routing table.
+          # These filters are not needed, because the routing table selects the node.
           global-filter:
             adapt-cached-body:
               enabled: false
@@ -30,8 +30,8 @@ spring:
               enabled: false
 server:
   port: ${holdfast.gateway.data-port}
-  # On Kubernetes Spring Boot would otherwise believe the X-Forwarded-* headers of whoever sends them. Those of trusted
-  # proxies are the gateway's own business.
+  # On Kubernetes, Spring Boot would otherwise trust X-Forwarded-* headers from any client. The gateway handles the
+  # headers of trusted proxies itself.
   forward-headers-strategy: none
   http2:
     enabled: true

@@ -1,4 +1,4 @@
-# What all services have in common; each one's application.yaml imports it. docs/configuration.md explains every setting.
+# Defaults that the application.yaml of every service imports. See docs/reference/configuration.md.
 spring:
   datasource:
     url: ${HOLDFAST_STORE_URL:jdbc:postgresql://127.0.0.1:5432/holdfast}
@@ -8,23 +8,23 @@ spring:
       pool-name: store
       maximum-pool-size: 10
       minimum-idle: 1
-      # A service starts while the store is down: the pool opens its first connection when it is asked for one, and a
-      # migration that finds no store is made up for when it is there.
+      # Lets a service start while the store is down: the pool connects on first use, and migrations are deferred
+      # until the store is reachable.
       initialization-fail-timeout: -1
-      # Milliseconds until a caller without a connection is told that the store is unavailable.
+      # Milliseconds that a caller waits for a connection before the store is reported as unavailable.
       connection-timeout: 3000
       validation-timeout: 1000
       keepalive-time: 30000
       max-lifetime: 600000
       idle-timeout: 300000
-      # Defaults for every connection; a parameter of the same name in the URL goes before them. The URL may name several
-      # hosts (jdbc:postgresql://a:5432,b:5432/holdfast): whichever is the primary is used, and found anew when it moves.
+      # Connection defaults, which URL parameters override. If the URL lists several hosts
+      # (jdbc:postgresql://a:5432,b:5432/holdfast), the driver connects to the current primary, also after a failover.
       data-source-properties:
         connectTimeout: "3"
         socketTimeout: "10"
         tcpKeepAlive: "true"
         targetServerType: primary
-        # How long the driver may believe that a host is not the primary.
+        # How long the driver caches the role of a host.
         hostRecheckSeconds: "1"
         ApplicationName: ${spring.application.name}
   jpa:
@@ -32,7 +32,7 @@ spring:
     hibernate:
       ddl-auto: none
     properties:
-      # Given, and not asked of the database, so that a service starts while the store is down.
+      # Configured instead of queried from the database, so that a service can start while the store is down.
       hibernate.boot.allow_jdbc_metadata_access: false
       jakarta.persistence.database-product-name: PostgreSQL
       jakarta.persistence.database-major-version: 14
@@ -46,13 +46,13 @@ spring:
   mvc:
     problemdetails:
       enabled: false
-    # No form is ever read; the filter would answer a malformed one with 500.
+    # No endpoint accepts form data, and the filter would respond to a malformed form with 500.
     formcontent:
       filter:
         enabled: false
 server:
   shutdown: graceful
-  # On Kubernetes Spring Boot would otherwise believe the X-Forwarded-* headers of whoever sends them.
+  # On Kubernetes, Spring Boot would otherwise trust X-Forwarded-* headers from any client.
   forward-headers-strategy: none
   error:
     whitelabel:
@@ -73,18 +73,18 @@ management:
         enabled: false
   observations:
     enable:
-      # A span and two timers for each of a dozen filters took longer than most answers.
+      # A span and two timers for each of a dozen filters cost more than handling most requests.
       spring.security: false
   tracing:
     sampling:
-      # Trace ids always stand in logs, problems and the journal; spans leave the process only where an exporter is set.
+      # Logs, problem details and the journal always include trace IDs. Spans are exported only if an exporter is set.
       probability: 1.0
 logging:
   structured:
     format:
       console: ecs
   level:
-    # Says again, as a warning, what the exception says.
+    # This logger only repeats the exception message as a warning.
     org.hibernate.orm.jdbc.error: "off"
 springdoc:
   # Otherwise records with the same simple name silently share one schema.

@@ -1,4 +1,4 @@
-# The nodes are given as spring.cloud.discovery.client.simple.instances.nodes[N].uri; the profile "route" takes the first.
+# Set the nodes in spring.cloud.discovery.client.simple.instances.nodes[N].uri. The "route" profile uses only the first.
 spring:
   main:
     banner-mode: "off"
@@ -24,7 +24,7 @@ spring:
                     methods: GET
                     statuses: BAD_GATEWAY, SERVICE_UNAVAILABLE, GATEWAY_TIMEOUT
     circuitbreaker:
-      # Otherwise no more than 25 requests at a time get through.
+      # The bulkhead would limit concurrency to 25 requests.
       bulkhead:
         resilience4j:
           enabled: false

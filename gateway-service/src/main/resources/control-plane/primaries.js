@@ -1,22 +1,26 @@
 "use strict";
 
-// How it stands with the primaries of clusters that have one, and what an operator can do about it; and with the spares of N+1
-// clusters. Read before status.js, whose helpers are used here once the page runs.
+// Shows the primaries of active-passive clusters, their operator actions, and the spares of N+1 clusters. Load this
+// file before status.js, whose helpers it calls at run time.
 
 const FAILOVERS_SHOWN = 3;
-/** Over all clusters: enough that a quiet one is still among them beside one that fails over all the time. */
-const FAILOVERS_READ = 100;
-/** Agents are asked before an answer is given, each for two seconds at most. */
-const ANSWER_LIMIT_MS = 15000;
+/** The limit covers all clusters. It is high so that a flapping cluster does not crowd out the reports of the others. */
+const FAILOVERS_LIMIT = 100;
+/** The server queries the agents before it responds, for up to two seconds each. */
+const RESPONSE_TIMEOUT_MS = 15000;
 const FAILOVERS_RETRY_MS = 5000;
 const READINESS_INTERVAL_MS = 5000;
 
-// What can be done ----------------------------------------------------------------------------------------------------
+// Actions -------------------------------------------------------------------------------------------------------------
 
 /**
- * Each action: its button, its path below the cluster (or below /api/v1, when `everywhere`), and what will happen, said
- * before it does. `at` gives the path below /api/v1 where it isn't about a cluster, `document` has it sent with a document however
- * little there is to say, and `foretells` tells what the answer to a rehearsal means. `reason` is "optional", "required" or absent; `target` asks who is to become primary.
+ * Operator actions. Each has a button `label`, and a `description` that is shown before confirmation.
+ *
+ * - `path` is relative to the cluster, or to /api/v1 if `global` is set. For other resources, `buildPath` returns it.
+ * - `requiresBody` sends a JSON body even if it is empty.
+ * - `describeDryRun` formats the response to a dry run.
+ * - `reason` is "optional", "required" or absent.
+ * - `target` lets the operator select the new primary.
  */
 const ACTIONS = {
   switchover: {
@@ -25,11 +29,11 @@ const ACTIONS = {
     target: true,
     reason: "optional",
     epoch: true,
-    happens: ({ id, primary }) =>
-      (primary.claimed
-        ? primary.primary + " is stopped in good order, a standby takes up all of its log and is promoted. Nothing is lost."
-        : "The hooks of " + id + " fence " + primary.primary + " in good order and promote another node.") +
-      " Sessions on " + primary.primary + " end, and writes wait until the new primary takes them, usually for some seconds.",
+    description: ({ id, primary }) =>
+      (primary.guaranteed
+        ? primary.primary + " is shut down cleanly, and a standby is promoted after it has received all WAL. No data is lost."
+        : "The hooks of " + id + " fence " + primary.primary + " gracefully and promote another node.") +
+      " Sessions on " + primary.primary + " are closed, and writes pause until the new primary is ready, usually for a few seconds.",
   },
   failover: {
     label: "Fail over",
@@ -37,48 +41,48 @@ const ACTIONS = {
     target: true,
     reason: "optional",
     epoch: true,
-    happens: ({ id, primary }) =>
-      "For a primary that is not well; for one that is, switch over instead. " + promoted(id, primary) + " Its sessions end.",
+    description: ({ id, primary }) =>
+      "Use this for an unhealthy primary. For a healthy primary, switch over instead. " + describeFailover(id, primary) + " Sessions on the old primary are closed.",
   },
   pause: {
     label: "Pause failover",
     path: "/failover/pause",
     reason: "required",
-    happens: ({ id }) =>
-      "If the primary of " + id + " is lost, nobody replaces it until failover is resumed or an operator fails over. A pause has no end of its own.",
+    description: ({ id }) =>
+      "If the primary of " + id + " fails, it is not replaced until you resume automatic failover or fail over manually. The pause does not expire.",
   },
   resume: {
     label: "Resume failover",
     path: "/failover/resume",
-    happens: ({ id }) => "If the primary of " + id + " is lost, it is replaced by itself again.",
+    description: ({ id }) => "If the primary of " + id + " fails, it is replaced automatically.",
   },
   acknowledge: {
-    label: "Let failovers go on",
+    label: "Acknowledge flapping",
     path: "/failover/acknowledge",
-    happens: ({ id }) =>
-      "You say that you have looked into the many failovers of " + id + ". The next one may begin by itself, also at once.",
+    description: ({ id }) =>
+      "Confirms that you have investigated the repeated failovers of " + id + ". The next automatic failover may start immediately.",
   },
   unschedule: {
-    label: "Cancel the switchover",
+    label: "Cancel switchover",
     path: "/switchover/cancel",
-    happens: ({ primary }) => "The switchover that is scheduled is taken back, and " + primary.primary + " stays primary.",
+    description: ({ primary }) => "The scheduled switchover is canceled, and " + primary.primary + " remains primary.",
   },
-  resumeEverywhere: {
-    label: "Resume everywhere",
+  resumeGlobal: {
+    label: "Resume globally",
     path: "/failovers/resume",
-    everywhere: true,
-    happens: () => "Lost primaries are replaced by themselves again, except in clusters that are paused on their own.",
+    global: true,
+    description: () => "Automatic failover resumes in all clusters that are not paused individually.",
   },
 };
 
-/** What a failover does with this primary. */
-function promoted(id, primary) {
-  if (!primary.claimed) {
+/** Describes the effect of a failover on this primary. */
+function describeFailover(id, primary) {
+  if (!primary.guaranteed) {
     return "The hooks of " + id + " fence " + primary.primary + " and promote another node.";
   }
-  return primary.claimed.required > 0
-    ? primary.primary + " is fenced by its standbys, and one that holds every acknowledged write is promoted. Without proof, none is."
-    : "The standby with the most of the log of " + primary.primary + " is promoted; what it lacks is lost.";
+  return primary.guaranteed.required > 0
+    ? primary.primary + " is fenced by its standbys. A standby is promoted only if it is proven to have every acknowledged write."
+    : "The standby with the highest flush LSN is promoted. Writes that it has not received from " + primary.primary + " are lost.";
 }
 
 function actionsFor(primary) {
@@ -100,16 +104,16 @@ function actionButton(action) {
   return button;
 }
 
-// How it stands -------------------------------------------------------------------------------------------------------
+// Status --------------------------------------------------------------------------------------------------------------
 
 function newPrimary() {
   const section = element("div", "primary");
   const who = element("p", "who");
   who.append(element("span", "state"), element("span", "text"));
   const actions = element("div", "actions");
-  const past = element("div", "past");
-  past.append(element("h4", "", "Newest failovers"), element("ol", "failovers"));
-  section.append(who, element("p", "soft holders"), element("p", "soft readiness"), element("div", "matters"), actions, past);
+  const historySection = element("div", "past");
+  historySection.append(element("h4", "", "Recent failovers"), element("ol", "failovers"));
+  section.append(who, element("p", "soft holders"), element("p", "soft readiness"), element("div", "matters"), actions, historySection);
   return section;
 }
 
@@ -131,43 +135,43 @@ function renderPrimary(section, cluster) {
     text: primary.phase.charAt(0) + primary.phase.slice(1).toLowerCase(),
   };
   showState(section.querySelector(".state"), phase);
-  // When it is steady there is nothing to say, and when it is blocked the reason says more.
-  const promise = ["STEADY", "BLOCKED"].includes(primary.phase) ? "" : ": " + primary.promise;
-  setText(section.querySelector(".text"), primary.primary + " is primary in epoch " + primary.epoch + promise);
-  setText(section.querySelector(".holders"), holders(primary));
+  // STEADY needs no description, and BLOCKED shows the more specific reason instead.
+  const phaseDescription = ["STEADY", "BLOCKED"].includes(primary.phase) ? "" : ": " + primary.phaseDescription;
+  setText(section.querySelector(".text"), primary.primary + " is primary in epoch " + primary.epoch + phaseDescription);
+  setText(section.querySelector(".holders"), describeGuarantee(primary));
   const current = currentReadiness(cluster);
   setText(section.querySelector(".readiness"), current ? current.summary : "");
-  const notices = matters(primary).concat(current ? readinessNotices(current) : []);
-  reconcile(section.querySelector(".matters"), notices, (matter) => matter.id, newMatter, renderMatter);
+  const notices = primaryNotices(primary).concat(current ? readinessNotices(current) : []);
+  reconcile(section.querySelector(".matters"), notices, (notice) => notice.id, newClusterNotice, renderClusterNotice);
   reconcile(
     section.querySelector(".actions"),
     actionsFor(primary),
-    // One button for both, so that it keeps the focus when it has been used.
+    // Pause and resume share one button, so that it keeps the focus after use.
     (action) => (action === "resume" ? "pause" : action),
     () => element("span"),
-    (place, action) => renderAction(place, action, cluster),
+    (container, action) => renderAction(container, action, cluster),
   );
   renderFailovers(section.querySelector(".past"), cluster.id);
 }
 
-function renderAction(place, action, cluster) {
-  if (!place.firstChild) {
-    place.append(actionButton(action));
+function renderAction(container, action, cluster) {
+  if (!container.firstChild) {
+    container.append(actionButton(action));
   }
-  const button = place.firstChild;
+  const button = container.firstChild;
   setText(button, ACTIONS[action].label + "…");
   button.setAttribute("aria-label", ACTIONS[action].label + ", " + cluster.id);
   button.onclick = () => openAction(action, cluster, button);
 }
 
-/** Which standbys hold every acknowledged write. */
-function holders(primary) {
-  if (!primary.claimed) {
+/** Describes which standbys are guaranteed to have every acknowledged write. */
+function describeGuarantee(primary) {
+  if (!primary.guaranteed) {
     return "";
   }
-  const { required, standbys } = primary.claimed;
+  const { required, standbys } = primary.guaranteed;
   if (required === 0) {
-    return "No standby is certain to hold every acknowledged write.";
+    return "No standby is guaranteed to have every acknowledged write.";
   }
   const names = [...standbys].sort().join(", ");
   return required === standbys.length
@@ -175,23 +179,23 @@ function holders(primary) {
     : "Every acknowledged write is also on at least " + required + " of " + names + ".";
 }
 
-/** What an operator should know, the most pressing first. */
-function matters(primary) {
-  const found = [];
+/** Returns the notices for a primary, most urgent first. */
+function primaryNotices(primary) {
+  const notices = [];
   if (primary.blocked) {
-    found.push({
+    notices.push({
       id: "blocked",
       tone: "bad",
-      text: "Not replaced: " + primary.blocked.reason + " (" + primary.blocked.code + ").",
-      more: primary.blocked.remedy,
+      text: "Failover blocked: " + primary.blocked.reason + " (" + primary.blocked.code + ").",
+      detail: primary.blocked.remedy,
     });
   }
   if (primary.paused) {
-    found.push({ id: "paused", text: "Automatic failover is paused here " + byWhom(primary.paused) });
+    notices.push({ id: "paused", text: "Automatic failover is paused for this cluster " + describePause(primary.paused) });
   }
   if (primary.scheduled) {
     const planned = primary.scheduled;
-    found.push({
+    notices.push({
       id: "scheduled",
       tone: "info",
       text:
@@ -200,36 +204,36 @@ function matters(primary) {
     });
   }
   if (primary.durabilityRisks.length > 0) {
-    found.push({
+    notices.push({
       id: "durability",
       text: "A failover could lose acknowledged writes. " + primary.durabilityRisks.join(". ") + ".",
     });
   }
-  if (primary.openLosses.length > 0) {
-    found.push({
+  if (primary.pendingDataLossChecks.length > 0) {
+    notices.push({
       id: "losses",
-      text: "Writes may be lost with " + primary.openLosses.join(", ") + "; which ones is known once it is back.",
+      text: "Possible data loss on " + primary.pendingDataLossChecks.join(", ") + ". The loss is measured when the former primary returns.",
     });
   }
-  return found;
+  return notices;
 }
 
-/** Ends the sentence that says what is paused. */
-function byWhom(pause) {
+/** Formats the author, time and reason of a pause, as the end of a sentence. */
+function describePause(pause) {
   return "by " + pause.by + " since " + new Date(pause.since).toLocaleString() + ": " + pause.reason;
 }
 
-function newMatter() {
+function newClusterNotice() {
   const line = element("p", "notice");
   line.append(element("span", "text"), element("span", "more"));
   return line;
 }
 
-function renderMatter(line, matter) {
-  line.classList.toggle("bad", matter.tone === "bad");
-  line.classList.toggle("info", matter.tone === "info");
-  setText(line.querySelector(".text"), matter.text);
-  setText(line.querySelector(".more"), matter.more ? " " + matter.more : "");
+function renderClusterNotice(line, notice) {
+  line.classList.toggle("bad", notice.tone === "bad");
+  line.classList.toggle("info", notice.tone === "info");
+  setText(line.querySelector(".text"), notice.text);
+  setText(line.querySelector(".more"), notice.detail ? " " + notice.detail : "");
 }
 
 // Failover readiness --------------------------------------------------------------------------------------------------
@@ -237,10 +241,10 @@ function renderMatter(line, matter) {
 /** `byCluster` holds the last response for each cluster, with the epoch in which it was requested. */
 const readiness = { byCluster: new Map(), polling: false };
 
-/** Conditions that `matters` already shows. */
+/** Conditions that `primaryNotices` already shows. */
 const SHOWN_ELSEWHERE = ["PAUSED", "DURABILITY_WEAKENED"];
 
-/** Returns null during a failover, when the phase says more, and for a response about a former primary. */
+/** Returns null during a failover, when the phase is more informative, and for a response about a former primary. */
 function currentReadiness({ id, primary }) {
   const last = readiness.byCluster.get(id);
   return last && last.epoch === primary.epoch && primary.phase === "STEADY" ? last.body : null;
@@ -253,7 +257,7 @@ function readinessNotices({ conditions }) {
       id: type + "/" + (node || ""),
       tone: blocking ? "bad" : "",
       text: reason + ".",
-      more: remedy,
+      detail: remedy,
     }));
 }
 
@@ -264,10 +268,10 @@ async function pollReadiness() {
   }
   readiness.polling = true;
   while (session.status) {
-    for (const cluster of session.status.clusters.filter(({ primary }) => primary && primary.claimed)) {
+    for (const cluster of session.status.clusters.filter(({ primary }) => primary && primary.guaranteed)) {
       await readReadiness(cluster);
     }
-    renderAgain();
+    rerender();
     await new Promise((resolve) => setTimeout(resolve, READINESS_INTERVAL_MS));
   }
   readiness.byCluster.clear();
@@ -276,7 +280,7 @@ async function pollReadiness() {
 
 async function readReadiness({ id, primary }) {
   try {
-    const response = await ask("GET", "/api/v1/clusters/" + encodeURIComponent(id) + "/readiness", session.token);
+    const response = await apiRequest("GET", "/api/v1/clusters/" + encodeURIComponent(id) + "/readiness", session.token);
     if (!response.ok) {
       throw new Error("status " + response.status);
     }
@@ -291,9 +295,9 @@ async function readReadiness({ id, primary }) {
 
 function newSpares() {
   const section = element("div", "primary spares");
-  const past = element("div", "past");
-  past.append(element("h4", "", "Newest activations"), element("ol", "failovers"));
-  section.append(element("div", "matters"), past);
+  const historySection = element("div", "past");
+  historySection.append(element("h4", "", "Recent activations"), element("ol", "failovers"));
+  section.append(element("div", "matters"), historySection);
   return section;
 }
 
@@ -302,90 +306,90 @@ function renderSpares(section, cluster) {
     section.hidden = true;
     return;
   }
-  const told = spareMatters(cluster.spares);
-  const past = section.querySelector(".past");
-  reconcile(section.querySelector(".matters"), told, (matter) => matter.id, newMatter, renderMatter);
-  renderFailovers(past, cluster.id);
-  section.hidden = told.length === 0 && past.hidden;
+  const notices = spareNotices(cluster.spares);
+  const historySection = section.querySelector(".past");
+  reconcile(section.querySelector(".matters"), notices, (notice) => notice.id, newClusterNotice, renderClusterNotice);
+  renderFailovers(historySection, cluster.id);
+  section.hidden = notices.length === 0 && historySection.hidden;
 }
 
-/** What an operator should know of spares, the most pressing first. */
-function spareMatters(spares) {
-  const found = [];
-  if (spares.lacking > 0) {
-    found.push({ id: "lacking", tone: "bad", text: "Lacks " + plural(spares.lacking, "node", "nodes") + ", and no spare is left that could take traffic." });
+/** Returns the notices for the spares of a cluster, most urgent first. */
+function spareNotices(spares) {
+  const notices = [];
+  if (spares.shortfall > 0) {
+    notices.push({ id: "shortfall", tone: "bad", text: "Short of " + plural(spares.shortfall, "node", "nodes") + ", and no spare is available." });
   }
-  for (const { spare, lost, blocked } of spares.called) {
-    found.push({
-      id: "called-" + spare,
+  for (const { spare, replacedNode, blocked } of spares.activating) {
+    notices.push({
+      id: "activating-" + spare,
       tone: blocked ? "bad" : "info",
-      text: spare + " is called" + inPlace(lost) + (blocked ? ", and can't take traffic yet: " + blocked : ", and about to take traffic") + ".",
+      text: spare + " is being activated" + inPlaceOf(replacedNode) + (blocked ? ", but is blocked: " + blocked : "") + ".",
     });
   }
   if (spares.paused) {
-    found.push({ id: "paused", text: "Spares neither begin nor cease to take traffic by themselves: paused " + byWhom(spares.paused) });
+    notices.push({ id: "paused", text: "Automatic activation and release of spares is paused " + describePause(spares.paused) });
   }
-  for (const { spare, lost, since } of spares.active) {
-    found.push({ id: "active-" + spare, tone: "info", text: spare + " takes traffic" + inPlace(lost) + " since " + new Date(since).toLocaleString() + "." });
+  for (const { spare, replacedNode, since } of spares.active) {
+    notices.push({ id: "active-" + spare, tone: "info", text: spare + " has been active" + inPlaceOf(replacedNode) + " since " + new Date(since).toLocaleString() + "." });
   }
-  return found;
+  return notices;
 }
 
-function inPlace(lost) {
-  return lost ? " in place of " + lost : "";
+function inPlaceOf(replacedNode) {
+  return replacedNode ? " in place of " + replacedNode : "";
 }
 
-// Past failovers ------------------------------------------------------------------------------------------------------
+// Failover history ----------------------------------------------------------------------------------------------------
 
-const failovers = { known: null, of: "", reading: false, again: null };
+const failovers = { reports: null, fingerprint: "", reading: false, retryTimer: null };
 
-/** Reads the reports anew when something about a primary or a spare has changed since they were read. */
-function wantFailovers(clusters) {
-  const now = JSON.stringify(
+/** Reloads the failover reports if a primary or spare has changed since they were last read. */
+function refreshFailoversIfChanged(clusters) {
+  const fingerprint = JSON.stringify(
     clusters
       .filter((cluster) => cluster.primary || (cluster.spares && cluster.spares.epoch > 0))
       .map(({ id, primary, spares }) =>
-        primary ? [id, primary.epoch, primary.phase, primary.openLosses] : [id, spares.epoch, spares.called],
+        primary ? [id, primary.epoch, primary.phase, primary.pendingDataLossChecks] : [id, spares.epoch, spares.activating],
       ),
   );
-  if (now !== "[]" && now !== failovers.of && !failovers.reading && !failovers.again) {
-    readFailovers(now);
+  if (fingerprint !== "[]" && fingerprint !== failovers.fingerprint && !failovers.reading && !failovers.retryTimer) {
+    readFailovers(fingerprint);
   }
 }
 
-async function readFailovers(of) {
+async function readFailovers(fingerprint) {
   const token = session.token;
   failovers.reading = true;
   try {
-    const answer = await ask("GET", "/api/v1/failovers?limit=" + FAILOVERS_READ, token);
-    if (!answer.ok) {
-      throw new Error("status " + answer.status);
+    const response = await apiRequest("GET", "/api/v1/failovers?limit=" + FAILOVERS_LIMIT, token);
+    if (!response.ok) {
+      throw new Error("status " + response.status);
     }
     if (token === session.token) {
-      failovers.known = answer.body.items;
-      failovers.of = of;
+      failovers.reports = response.body.items;
+      failovers.fingerprint = fingerprint;
     }
   } catch (failure) {
-    console.info("past failovers could not be read:", failure.message);
-    failovers.again = setTimeout(() => {
-      failovers.again = null;
-      renderAgain();
+    console.info("Could not read the failover history:", failure.message);
+    failovers.retryTimer = setTimeout(() => {
+      failovers.retryTimer = null;
+      rerender();
     }, FAILOVERS_RETRY_MS);
   } finally {
     failovers.reading = false;
   }
-  renderAgain();
+  rerender();
 }
 
-function forgetFailovers() {
-  clearTimeout(failovers.again);
-  Object.assign(failovers, { known: null, of: "", again: null });
+function resetFailovers() {
+  clearTimeout(failovers.retryTimer);
+  Object.assign(failovers, { reports: null, fingerprint: "", retryTimer: null });
 }
 
-function renderFailovers(past, cluster) {
-  const own = (failovers.known || []).filter((report) => report.cluster === cluster).slice(0, FAILOVERS_SHOWN);
-  past.hidden = own.length === 0;
-  reconcile(past.querySelector("ol"), own, (report) => report.id, newFailover, renderFailover);
+function renderFailovers(historySection, cluster) {
+  const reports = (failovers.reports || []).filter((report) => report.cluster === cluster).slice(0, FAILOVERS_SHOWN);
+  historySection.hidden = reports.length === 0;
+  reconcile(historySection.querySelector("ol"), reports, (report) => report.id, newFailover, renderFailover);
 }
 
 function newFailover() {
@@ -398,37 +402,37 @@ function newFailover() {
   return line;
 }
 
-const KINDS = { AUTOMATIC_FAILOVER: "Automatic failover", MANUAL_FAILOVER: "Failover by an operator", SWITCHOVER: "Switchover" };
+const KINDS = { AUTOMATIC_FAILOVER: "Automatic failover", MANUAL_FAILOVER: "Manual failover", SWITCHOVER: "Switchover" };
 
 function renderFailover(line, report) {
-  setText(line.querySelector(".what"), toldOf(report));
+  setText(line.querySelector(".what"), failoverTitle(report));
   setTime(line.querySelector("time"), report.startedAt);
-  const came = [];
+  const details = [];
   if (report.state !== "COMPLETED") {
-    came.push(report.state.toLowerCase().replace("_", " "));
+    details.push(enumLabel(report.state));
   }
   if (report.outage) {
-    came.push("no writes for " + seconds(report.outage));
+    details.push("write outage: " + formatApiDuration(report.outage));
   }
-  if (report.loss) {
-    came.push("lost: " + report.loss);
+  if (report.dataLossSummary) {
+    details.push("data loss: " + report.dataLossSummary);
   }
-  setText(line.querySelector(".came"), came.map((part) => " · " + part).join(""));
+  setText(line.querySelector(".came"), details.map((part) => " · " + part).join(""));
 }
 
-function toldOf({ kind, former, primary }) {
+function failoverTitle({ kind, formerPrimary, primary }) {
   if (kind === "SPARE_ACTIVATION") {
-    return "Spare" + (primary ? " " + primary : "") + inPlace(former);
+    return "Spare" + (primary ? " " + primary : "") + inPlaceOf(formerPrimary);
   }
-  return (KINDS[kind] || kind) + " from " + former + (primary ? " to " + primary : "");
+  return (KINDS[kind] || kind) + " from " + formerPrimary + (primary ? " to " + primary : "");
 }
 
-/** A duration as the API writes it, such as 1200ms, 3s or PT1M2.345678S, for people. */
-function seconds(written) {
-  const short = /^(\d+)(ms|s)$/.exec(written);
-  const long = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/.exec(written);
+/** Formats an API duration, such as 1200ms, 3s or PT1M2.345678S, for display. */
+function formatApiDuration(text) {
+  const short = /^(\d+)(ms|s)$/.exec(text);
+  const long = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/.exec(text);
   if (!short && !long) {
-    return written;
+    return text;
   }
   const total = short
     ? Number(short[1]) / (short[2] === "ms" ? 1000 : 1)
@@ -436,20 +440,20 @@ function seconds(written) {
   return total < 60 ? total.toFixed(1) + " s" : duration(total);
 }
 
-// The dialog ----------------------------------------------------------------------------------------------------------
+// Action dialog -------------------------------------------------------------------------------------------------------
 
-/** What the dialog is about; null while it is closed. `key` names the request for as long as no answer has come. */
-let asking = null;
+/** The state of the dialog, or null while it is closed. `key` is the Idempotency-Key, reused until a response arrives. */
+let dialogState = null;
 
 function openAction(action, cluster, opener) {
-  const { label, target, reason, happens } = ACTIONS[action];
-  asking = { action, cluster, opener, key: null, sent: "", rehearsals: 0, busy: false };
+  const { label, target, reason, description } = ACTIONS[action];
+  dialogState = { action, cluster, opener, key: null, sent: "", dryRunCount: 0, busy: false };
   setText(byId("act-title"), label + (cluster ? ": " + cluster.id : ""));
-  setText(byId("act-happens"), happens(cluster || {}));
+  setText(byId("act-happens"), description(cluster || {}));
   byId("act-target-field").hidden = !target;
   if (target) {
     const others = cluster.members.map((node) => node.id).filter((node) => node !== cluster.primary.primary);
-    const best = element("option", "", "The best one");
+    const best = element("option", "", "Best candidate");
     best.value = "";
     byId("act-target").replaceChildren(best, ...others.map((node) => element("option", "", node)));
   }
@@ -461,115 +465,115 @@ function openAction(action, cluster, opener) {
   byId("act-confirm").disabled = false;
   setText(byId("act-error"), "");
   byId("act").showModal();
-  rehearse();
+  runDryRun();
 }
 
-/** What the request says. In a rehearsal a reason that is required may still be missing. */
-function requestBody(rehearsed) {
-  const { target, reason, epoch } = ACTIONS[asking.action];
+/** Builds the request body. A dry run uses a placeholder if a required reason is still empty. */
+function requestBody(dryRun) {
+  const { target, reason, epoch } = ACTIONS[dialogState.action];
   const body = {};
   if (target && byId("act-target").value) {
     body.target = byId("act-target").value;
   }
-  const given = byId("act-reason").value.trim();
-  if (reason && (given || (rehearsed && reason === "required"))) {
-    body.reason = given || "not given yet";
+  const enteredReason = byId("act-reason").value.trim();
+  if (reason && (enteredReason || (dryRun && reason === "required"))) {
+    body.reason = enteredReason || "dry run";
   }
   if (epoch) {
-    body.epoch = asking.cluster.primary.epoch;
+    body.epoch = dialogState.cluster.primary.epoch;
   }
-  return Object.keys(body).length > 0 || ACTIONS[asking.action].document ? JSON.stringify(body) : undefined;
+  return Object.keys(body).length > 0 || ACTIONS[dialogState.action].requiresBody ? JSON.stringify(body) : undefined;
 }
 
 function requestPath() {
-  const { at, path, everywhere } = ACTIONS[asking.action];
-  if (at) {
-    return "/api/v1" + at(asking.cluster);
+  const { buildPath, path, global } = ACTIONS[dialogState.action];
+  if (buildPath) {
+    return "/api/v1" + buildPath(dialogState.cluster);
   }
-  return "/api/v1" + (everywhere ? "" : "/clusters/" + encodeURIComponent(asking.cluster.id)) + path;
+  return "/api/v1" + (global ? "" : "/clusters/" + encodeURIComponent(dialogState.cluster.id)) + path;
 }
 
-/** Asks whether it would be done, without having it done. */
-async function rehearse() {
-  const about = asking;
-  const rehearsal = ++about.rehearsals;
-  setText(byId("act-outcome"), "Asking whether this is possible now…");
+/** Sends the request as a dry run and shows the result. */
+async function runDryRun() {
+  const state = dialogState;
+  const dryRunNumber = ++state.dryRunCount;
+  setText(byId("act-outcome"), "Performing a dry run…");
   setText(byId("act-error"), "");
   let outcome = "";
-  let refusal = "";
+  let errorMessage = "";
   try {
-    const answer = await ask("POST", requestPath() + "?dryRun=true", session.token, requestBody(true));
-    if (answer.ok) {
-      outcome = foretold(about, answer.body);
+    const response = await apiRequest("POST", requestPath() + "?dryRun=true", session.token, requestBody(true));
+    if (response.ok) {
+      outcome = describeDryRunResult(state, response.body);
     } else {
-      refusal = sentence(answer);
+      errorMessage = describeProblem(response);
     }
   } catch (failure) {
-    refusal = "Whether this is possible could not be found out: " + failure.message + ".";
+    errorMessage = "Could not perform the dry run: " + failure.message + ".";
   }
-  if (about === asking && rehearsal === about.rehearsals && !about.busy) {
+  if (state === dialogState && dryRunNumber === state.dryRunCount && !state.busy) {
     setText(byId("act-outcome"), outcome);
-    setText(byId("act-error"), refusal);
+    setText(byId("act-error"), errorMessage);
   }
 }
 
-/** What the answer to a rehearsal says. */
-function foretold({ action, cluster }, answer) {
-  if (ACTIONS[action].foretells) {
-    return ACTIONS[action].foretells(answer);
+/** Describes the response to a successful dry run. */
+function describeDryRunResult({ action, cluster }, response) {
+  if (ACTIONS[action].describeDryRun) {
+    return ACTIONS[action].describeDryRun(response);
   }
-  if (cluster && cluster.primary && answer.epoch > cluster.primary.epoch) {
-    return "Possible now: epoch " + answer.epoch + " would begin at once.";
+  if (cluster && cluster.primary && response.epoch > cluster.primary.epoch) {
+    return "Dry run passed: epoch " + response.epoch + " would start immediately.";
   }
-  return "Possible now.";
+  return "Dry run passed.";
 }
 
-async function perform() {
-  const about = asking;
+async function submitAction() {
+  const state = dialogState;
   const body = requestBody(false);
-  // Repeated after an answer that never came, the same request has its effect once.
-  if (about.key === null || about.sent !== body) {
-    about.key = newKey();
-    about.sent = body;
+  // Reuse the key when the same request is retried after a lost response, so that it takes effect only once.
+  if (state.key === null || state.sent !== body) {
+    state.key = newIdempotencyKey();
+    state.sent = body;
   }
-  about.busy = true;
+  state.busy = true;
   byId("act-confirm").disabled = true;
   setText(byId("act-error"), "");
-  setText(byId("act-outcome"), "Asked; waiting for the answer…");
-  let refusal;
+  setText(byId("act-outcome"), "Waiting for the response…");
+  let errorMessage;
   try {
-    const answer = await ask("POST", requestPath(), session.token, body, about.key);
-    about.key = null;
-    refusal = answer.ok ? "" : sentence(answer);
+    const response = await apiRequest("POST", requestPath(), session.token, body, state.key);
+    state.key = null;
+    errorMessage = response.ok ? "" : describeProblem(response);
   } catch (failure) {
-    refusal = "No answer came (" + failure.message + "), so it may have been done. Asking again does it no second time.";
+    errorMessage = "No response (" + failure.message + "). The request may have been executed. It is safe to retry.";
   }
-  about.busy = false;
-  if (about !== asking) {
+  state.busy = false;
+  if (state !== dialogState) {
     return;
   }
   byId("act-confirm").disabled = false;
   setText(byId("act-outcome"), "");
-  if (refusal) {
-    setText(byId("act-error"), refusal);
+  if (errorMessage) {
+    setText(byId("act-error"), errorMessage);
   } else {
     byId("act").close();
   }
 }
 
-/** The sentence of a problem, with what it says of single fields. */
-function sentence({ status, body }) {
+/** Formats a problem response, including its field errors. */
+function describeProblem({ status, body }) {
   const fields = ((body && body.errors) || []).map((error) => error.field + " " + error.message).join("; ");
-  const told = (body && (body.detail || body.title)) || "Refused with status " + status + ".";
-  return fields && !told.includes(fields) ? told + " " + fields : told;
+  const message = (body && (body.detail || body.title)) || "Rejected with status " + status + ".";
+  return fields && !message.includes(fields) ? message + " " + fields : message;
 }
 
-/** Not crypto.randomUUID, which browsers only have where the page came by HTTPS or from this machine. */
-function newKey() {
+/** Avoids crypto.randomUUID, which is available only over HTTPS or on localhost. */
+function newIdempotencyKey() {
   return [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-async function ask(method, path, token, body, key) {
+async function apiRequest(method, path, token, body, key) {
   const headers = { Authorization: "Bearer " + token, Accept: "application/json" };
   if (body !== undefined) {
     headers["Content-Type"] = "application/json";
@@ -577,7 +581,7 @@ async function ask(method, path, token, body, key) {
   if (key !== undefined) {
     headers["Idempotency-Key"] = key;
   }
-  const response = await fetch(path, { method, headers, body, cache: "no-store", signal: AbortSignal.timeout(ANSWER_LIMIT_MS) });
+  const response = await fetch(path, { method, headers, body, cache: "no-store", signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS) });
   const text = await response.text();
   const json = (response.headers.get("Content-Type") || "").includes("json");
   return { ok: response.ok, status: response.status, body: json && text ? JSON.parse(text) : null };
@@ -589,23 +593,23 @@ function closeAction() {
   }
 }
 
-/** The browser gives the focus back to the button that opened the dialog, unless that has gone. */
-function actionClosed() {
-  const { opener, cluster } = asking;
-  asking = null;
+/** The browser returns the focus to the button that opened the dialog. If that button was removed, focus its cluster. */
+function onDialogClosed() {
+  const { opener, cluster } = dialogState;
+  dialogState = null;
   if (!opener.isConnected && session.token) {
     (byId("cluster-" + (cluster ? cluster.id : "")) || byId("main")).focus();
   }
 }
 
-function prepareActions() {
+function initActionDialog() {
   byId("act-form").addEventListener("submit", (submitted) => {
     submitted.preventDefault();
-    if (!asking.busy) {
-      perform();
+    if (!dialogState.busy) {
+      submitAction();
     }
   });
-  byId("act-target").addEventListener("change", rehearse);
+  byId("act-target").addEventListener("change", runDryRun);
   byId("act-cancel").addEventListener("click", closeAction);
-  byId("act").addEventListener("close", actionClosed);
+  byId("act").addEventListener("close", onDialogClosed);
 }

@@ -1,211 +1,211 @@
 "use strict";
 
-// Regions on their way out of service or back, and releases on their way to them, with what an operator can do about both. Read
-// after primaries.js, whose dialog is used here, and before status.js.
+// Shows evacuations and deployments ("region tasks") and their operator actions. Load this file after primaries.js,
+// whose dialog it uses, and before status.js.
 
-const MOVES_INTERVAL_MS = 3000;
+const REGION_TASKS_INTERVAL_MS = 3000;
 
-// What can be done ----------------------------------------------------------------------------------------------------
+// Actions -------------------------------------------------------------------------------------------------------------
 
-const onEvacuation = (verb) => ({ id }) => "/evacuations/" + encodeURIComponent(id) + "/" + verb;
-const onDeployment = (verb) => ({ id }) => "/deployments/" + encodeURIComponent(id) + "/" + verb;
+const evacuationPath = (verb) => ({ id }) => "/evacuations/" + encodeURIComponent(id) + "/" + verb;
+const deploymentPath = (verb) => ({ id }) => "/deployments/" + encodeURIComponent(id) + "/" + verb;
 
 Object.assign(ACTIONS, {
   evacuate: {
     label: "Evacuate",
-    at: ({ id }) => "/regions/" + encodeURIComponent(id) + "/evacuations",
-    document: true,
+    buildPath: ({ id }) => "/regions/" + encodeURIComponent(id) + "/evacuations",
+    requiresBody: true,
     reason: "optional",
-    happens: ({ id }) =>
-      "Primaries of databases leave " + id + ", then its traffic does, 10, 25, 50 and 100 percent, a minute each. A stage waits while the other regions have no room for it.",
-    foretells: ({ impact }) => "Possible now. " + told(impact),
+    description: ({ id }) =>
+      "Database primaries are moved out of " + id + ". Traffic is then shifted away in one-minute stages of 10%, 25%, 50% and 100%. A stage waits while the other regions lack capacity.",
+    describeDryRun: ({ impact }) => "Dry run passed. " + describeImpact(impact),
   },
-  holdEvacuation: {
-    label: "Hold",
-    at: onEvacuation("pause"),
-    document: true,
+  pauseEvacuation: {
+    label: "Pause",
+    buildPath: evacuationPath("pause"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "It stays as far as it is. A region that has failed doesn't come back by itself until you resume.",
+    description: () => "The evacuation stops at its current stage. A failed region does not fail back automatically until you resume.",
   },
   resumeEvacuation: {
     label: "Resume",
-    at: onEvacuation("resume"),
-    document: true,
+    buildPath: evacuationPath("resume"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "It goes on from where it is.",
+    description: () => "The evacuation continues from its current stage.",
   },
-  bringBack: {
-    label: "Bring back",
-    at: onEvacuation("return"),
-    document: true,
+  failback: {
+    label: "Fail back",
+    buildPath: evacuationPath("failback"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "The traffic comes back stage by stage, as long as the region is fit. Primaries of databases stay where they are.",
+    description: () => "Traffic returns in stages while the region is healthy. Database primaries are not moved back.",
   },
   abortEvacuation: {
     label: "Abort",
-    at: onEvacuation("abort"),
-    document: true,
+    buildPath: evacuationPath("abort"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "All traffic comes back at once.",
+    description: () => "All traffic returns to the region immediately.",
   },
-  holdDeployment: {
+  pauseDeployment: {
     label: "Pause",
-    at: onDeployment("pause"),
-    document: true,
+    buildPath: deploymentPath("pause"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "Every region stays as far as it is. Lost instances are replaced all the same.",
+    description: () => "The rollout stops at its current step in every region. Failed instances are still replaced.",
   },
   resumeDeployment: {
     label: "Resume",
-    at: onDeployment("resume"),
-    document: true,
+    buildPath: deploymentPath("resume"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "It goes on; a region that has failed stays with what it ran before.",
+    description: () => "The deployment continues. A region where it failed stays on its previous release.",
   },
   promote: {
     label: "Promote",
-    at: onDeployment("promote"),
-    document: true,
+    buildPath: deploymentPath("promote"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "Regions don't wait for the rest of the present step, nor for an approval.",
+    description: () => "Regions skip the rest of the current step and any pending approval.",
   },
   abortDeployment: {
     label: "Abort",
-    at: onDeployment("abort"),
-    document: true,
+    buildPath: deploymentPath("abort"),
+    requiresBody: true,
     reason: "optional",
-    happens: () => "Every region goes back to what it ran before.",
+    description: () => "Every region rolls back to its previous release.",
   },
 });
 
-/** What the loss of a region means for the others, in a sentence. */
-function told(impact) {
+/** Describes the impact of evacuating a region, in one sentence. */
+function describeImpact(impact) {
   const traffic =
     impact.share === undefined
       ? "an unknown number of requests"
-      : Math.round(impact.requestsPerSecond) + " requests a second (" + impact.share + " % of all)";
-  const parts = [plural(impact.nodes, "node", "nodes") + " and " + traffic + " leave it"];
-  if (impact.utilisation !== undefined) {
-    parts.push("the others come to " + impact.utilisation + " % of their capacity");
+      : Math.round(impact.requestsPerSecond) + " requests per second (" + impact.share + "% of the total)";
+  const parts = ["Affects " + plural(impact.nodes, "node", "nodes") + " and " + traffic];
+  if (impact.utilization !== undefined) {
+    parts.push("the other regions would reach " + impact.utilization + "% utilization");
   }
   if (impact.withoutRedundancy.length > 0) {
-    parts.push("no redundancy is left to " + impact.withoutRedundancy.join(", "));
+    parts.push("no redundancy would remain for " + impact.withoutRedundancy.join(", "));
   }
   return parts.join("; ") + ".";
 }
 
-// How it stands -------------------------------------------------------------------------------------------------------
+// Status --------------------------------------------------------------------------------------------------------------
 
-const moves = { evacuations: [], deployments: [], timer: null };
+const regionTasks = { evacuations: [], deployments: [], timer: null };
 
-/** Reads them now and then for as long as there are regions to see. */
-function wantMoves(regions) {
-  if (regions.length > 0 && moves.timer === null) {
-    moves.timer = setTimeout(readMoves, 0);
+/** Starts polling for evacuations and deployments once at least one region exists. */
+function startRegionTaskPolling(regions) {
+  if (regions.length > 0 && regionTasks.timer === null) {
+    regionTasks.timer = setTimeout(pollRegionTasks, 0);
   }
 }
 
-function forgetMoves() {
-  clearTimeout(moves.timer);
-  Object.assign(moves, { evacuations: [], deployments: [], timer: null });
+function resetRegionTasks() {
+  clearTimeout(regionTasks.timer);
+  Object.assign(regionTasks, { evacuations: [], deployments: [], timer: null });
 }
 
-async function readMoves() {
+async function pollRegionTasks() {
   const token = session.token;
   try {
-    const answers = await Promise.all([ask("GET", "/api/v1/evacuations?limit=100", token), ask("GET", "/api/v1/deployments?limit=100", token)]);
-    const failed = answers.find((answer) => !answer.ok);
+    const responses = await Promise.all([apiRequest("GET", "/api/v1/evacuations?limit=100", token), apiRequest("GET", "/api/v1/deployments?limit=100", token)]);
+    const failed = responses.find((response) => !response.ok);
     if (failed) {
       throw new Error("status " + failed.status);
     }
     if (token === session.token) {
-      moves.evacuations = answers[0].body.items.filter((evacuation) => evacuation.phase !== "ENDED");
-      moves.deployments = answers[1].body.items.filter((deployment) => !deployment.endedAt);
-      renderAgain();
+      regionTasks.evacuations = responses[0].body.items.filter((evacuation) => evacuation.phase !== "ENDED");
+      regionTasks.deployments = responses[1].body.items.filter((deployment) => !deployment.endedAt);
+      rerender();
     }
   } catch (failure) {
-    console.info("evacuations and deployments could not be read:", failure.message);
+    console.info("Could not read evacuations and deployments:", failure.message);
   }
   if (token === session.token && token) {
-    moves.timer = setTimeout(readMoves, MOVES_INTERVAL_MS);
+    regionTasks.timer = setTimeout(pollRegionTasks, REGION_TASKS_INTERVAL_MS);
   }
 }
 
 const EVACUATION_PHASES = {
-  MOVING_PRIMARIES: (evacuation) => "Region " + evacuation.region + " is evacuated: primaries leave first",
-  LEAVING: (evacuation) => "Region " + evacuation.region + " is evacuated: " + evacuation.moved + " % of its traffic goes elsewhere",
-  AWAY: (evacuation) => "Region " + evacuation.region + " is out of service",
-  RETURNING: (evacuation) => "Region " + evacuation.region + " comes back: " + evacuation.moved + " % of its traffic still goes elsewhere",
+  MOVING_PRIMARIES: (evacuation) => "Evacuating region " + evacuation.region + ": moving primaries",
+  DRAINING: (evacuation) => "Evacuating region " + evacuation.region + ": " + evacuation.moved + "% of its traffic is shifted away",
+  EVACUATED: (evacuation) => "Region " + evacuation.region + " is evacuated",
+  FAILING_BACK: (evacuation) => "Region " + evacuation.region + " is failing back: " + evacuation.moved + "% of its traffic is still shifted away",
 };
 
 function evacuationActions({ phase, paused }) {
-  const hold = paused ? "resumeEvacuation" : "holdEvacuation";
-  if (phase === "AWAY") {
-    return ["bringBack", hold];
+  const pauseOrResume = paused ? "resumeEvacuation" : "pauseEvacuation";
+  if (phase === "EVACUATED") {
+    return ["failback", pauseOrResume];
   }
-  return phase === "RETURNING" ? [hold] : [hold, "abortEvacuation"];
+  return phase === "FAILING_BACK" ? [pauseOrResume] : [pauseOrResume, "abortEvacuation"];
 }
 
 function deploymentActions({ state }) {
-  if (state === "RETURNING") {
+  if (state === "ROLLING_BACK") {
     return [];
   }
-  return state === "RUNNING" ? ["holdDeployment", "promote", "abortDeployment"] : ["resumeDeployment", "abortDeployment"];
+  return state === "RUNNING" ? ["pauseDeployment", "promote", "abortDeployment"] : ["resumeDeployment", "abortDeployment"];
 }
 
-/** Everything that moves now, as one list. */
-function movesNow() {
+/** Returns the active evacuations and deployments as one list. */
+function activeRegionTasks() {
   return [
-    ...moves.evacuations.map((evacuation) => ({
+    ...regionTasks.evacuations.map((evacuation) => ({
       id: evacuation.id,
-      what: (EVACUATION_PHASES[evacuation.phase] || (() => evacuation.id + " is " + evacuation.phase))(evacuation),
-      more: (evacuation.paused ? "Held. " : "") + evacuation.status,
+      title: (EVACUATION_PHASES[evacuation.phase] || (() => evacuation.id + " is " + evacuation.phase))(evacuation),
+      detail: (evacuation.paused ? "Paused. " : "") + evacuation.status,
       actions: evacuationActions(evacuation),
     })),
-    ...moves.deployments.map((deployment) => ({
+    ...regionTasks.deployments.map((deployment) => ({
       id: deployment.id,
-      what: deployment.id + " brings version " + deployment.release.version + (deployment.state === "RUNNING" ? "" : ", " + deployment.state.toLowerCase()),
-      more: Object.entries(deployment.regions)
+      title: deployment.id + " deploys version " + deployment.release.version + (deployment.state === "RUNNING" ? "" : ", " + enumLabel(deployment.state)),
+      detail: Object.entries(deployment.regions)
         .sort()
-        .map(([region, { phase, share }]) => region + " " + phase.toLowerCase() + (phase === "DEPLOYING" && share > 0 ? " (" + share + " %)" : ""))
+        .map(([region, { phase, share }]) => region + " " + enumLabel(phase) + (phase === "DEPLOYING" && share > 0 ? " (" + share + "%)" : ""))
         .join(", ") + (deployment.outcome ? ". " + deployment.outcome : ""),
       actions: deploymentActions(deployment),
     })),
   ];
 }
 
-function renderMoves() {
-  const now = movesNow();
-  byId("moves").hidden = now.length === 0;
-  reconcile(byId("moves"), now, (move) => move.id, newMove, renderMove);
+function renderRegionTasks() {
+  const tasks = activeRegionTasks();
+  byId("moves").hidden = tasks.length === 0;
+  reconcile(byId("moves"), tasks, (task) => task.id, newRegionTask, renderRegionTask);
 }
 
-function newMove() {
+function newRegionTask() {
   const line = element("li");
   line.append(element("p", "what"), element("p", "soft more"), element("div", "actions"));
   return line;
 }
 
-function renderMove(line, move) {
-  setText(line.querySelector(".what"), move.what);
-  setText(line.querySelector(".more"), move.more);
+function renderRegionTask(line, task) {
+  setText(line.querySelector(".what"), task.title);
+  setText(line.querySelector(".more"), task.detail);
   reconcile(
     line.querySelector(".actions"),
-    move.actions,
+    task.actions,
     (action) => action,
     () => element("span"),
-    (place, action) => renderAction(place, action, move),
+    (container, action) => renderAction(container, action, task),
   );
 }
 
-/** A region can be evacuated where there is another one, and nothing else moves. */
+/** Offers evacuation if the region is on, another region exists, and no evacuation is active. */
 function renderEvacuate(cell, region, regions) {
-  const possible = regions.length > 1 && !region.off && moves.evacuations.length === 0;
+  const possible = regions.length > 1 && !region.off && regionTasks.evacuations.length === 0;
   reconcile(
     cell,
     possible ? ["evacuate"] : [],
     (action) => action,
     () => element("span"),
-    (place, action) => renderAction(place, action, region),
+    (container, action) => renderAction(container, action, region),
   );
 }

@@ -1,26 +1,26 @@
 "use strict";
 
-// Everything that comes from the server is put into the page as text, never as markup.
+// All server data is inserted into the page as text, never as markup.
 
 const TOKEN_KEY = "holdfast.token";
-/** The server sends something at least every ten seconds; two and a half times that is a dead connection. */
-const SILENCE_LIMIT_MS = 25000;
-const FIRST_RETRY_MS = 500;
-const LAST_RETRY_MS = 15000;
+/** The server sends a heartbeat every 10 s. After 2.5 intervals without data, the connection is considered dead. */
+const STREAM_IDLE_TIMEOUT_MS = 25000;
+const INITIAL_BACKOFF_MS = 500;
+const MAX_BACKOFF_MS = 15000;
 const EVENTS_SHOWN = 25;
-/** However often the state changes, the journal is read no more often than this. */
+/** The minimum interval between journal reads, however often the status changes. */
 const EVENTS_INTERVAL_MS = 2000;
-/** And no less often, since an event need not change what is shown. */
+/** The maximum interval between journal reads, because an event does not always change the status. */
 const EVENTS_REFRESH_MS = 15000;
 
 const byId = (id) => document.getElementById(id);
 
-// Small helpers for the page ------------------------------------------------------------------------------------------
+// DOM and formatting helpers ------------------------------------------------------------------------------------------
 
 function setText(element, text) {
-  const wanted = String(text);
-  if (element.textContent !== wanted) {
-    element.textContent = wanted;
+  const desired = String(text);
+  if (element.textContent !== desired) {
+    element.textContent = desired;
   }
 }
 
@@ -35,7 +35,7 @@ function element(name, className, text) {
   return created;
 }
 
-/** Makes the children of `parent` those of `items`, in order; keeps the elements that are there already. */
+/** Updates the children of `parent` to match `items`, in order, and reuses existing elements by key. */
 function reconcile(parent, items, keyOf, create, update) {
   const known = new Map([...parent.children].map((child) => [child.dataset.key, child]));
   let next = parent.firstElementChild;
@@ -84,52 +84,57 @@ function setTime(time, at) {
   if (time.dateTime !== at) {
     time.dateTime = at;
     time.title = new Date(at).toLocaleString();
-    age(time);
+    renderAge(time);
   }
 }
 
-function age(time) {
+function renderAge(time) {
   const ago = (Date.now() - Date.parse(time.dateTime)) / 1000;
   setText(time, (time.dataset.prefix || "") + duration(ago) + (time.dataset.suffix || ""));
 }
 
-setInterval(() => document.querySelectorAll("time").forEach(age), 1000);
+setInterval(() => document.querySelectorAll("time").forEach(renderAge), 1000);
 
 function plural(count, one, many) {
   return count + " " + (count === 1 ? one : many);
 }
 
-// What a node's state is called ---------------------------------------------------------------------------------------
+/** Formats an enum constant for display: ROLLING_BACK becomes "rolling back". */
+function enumLabel(constant) {
+  return constant.toLowerCase().replaceAll("_", " ");
+}
+
+// Node states ---------------------------------------------------------------------------------------------------------
 
 function stateOf(node) {
   if (node.adminState === "MAINTENANCE") {
-    return { shape: "maintenance", tone: "info", text: "Maintenance", why: "Taken out of service by an operator" };
+    return { shape: "maintenance", tone: "info", text: "Maintenance", detail: "Taken out of service by an operator" };
   }
   if (node.adminState === "DRAINING") {
-    const left = node.outstanding > 0 ? plural(node.outstanding, "request", "requests") + " to finish" : "No requests left";
-    return { shape: "draining", tone: "info", text: "Draining", why: left };
+    const remaining = node.outstanding > 0 ? plural(node.outstanding, "request", "requests") + " in flight" : "No requests in flight";
+    return { shape: "draining", tone: "info", text: "Draining", detail: remaining };
   }
-  if (node.phase === "SYNCHRONISING" && node.health !== "UNHEALTHY") {
-    return { shape: "joining", tone: "info", text: "Synchronising", why: "Takes traffic once it is checked and synchronised" };
+  if (node.phase === "SYNCHRONIZING" && node.health !== "UNHEALTHY") {
+    return { shape: "joining", tone: "info", text: "Synchronizing", detail: "Receives traffic once it is healthy and synchronized" };
   }
   if (node.health === "UNHEALTHY") {
-    return { shape: "unhealthy", tone: "bad", text: "Unhealthy", why: node.reason || "" };
+    return { shape: "unhealthy", tone: "bad", text: "Unhealthy", detail: node.reason || "" };
   }
   if (node.ejectedUntil) {
     const until = new Date(node.ejectedUntil).toLocaleTimeString();
-    return { shape: "ejected", tone: "warn", text: "Ejected", why: "Failed this gateway's requests; tried again at " + until };
+    return { shape: "ejected", tone: "warn", text: "Ejected", detail: "Requests from this gateway failed; ejected until " + until };
   }
   if (node.health === "UNKNOWN") {
-    const kept = node.takesTraffic ? "Still takes traffic by the last verdict" : "Takes no traffic";
-    return { shape: "unknown", tone: "warn", text: "Unknown", why: node.reason || kept };
+    const routing = node.takesTraffic ? "Still receives traffic based on the last verdict" : "Receives no traffic";
+    return { shape: "unknown", tone: "warn", text: "Unknown", detail: node.reason || routing };
   }
   if (node.takesTraffic && node.degraded) {
-    return { shape: "serving", tone: "warn", text: "Degraded", why: "Gets a tenth of its share: " + (node.reason || "") };
+    return { shape: "serving", tone: "warn", text: "Degraded", detail: "Weight reduced to 10%: " + (node.reason || "") };
   }
   if (node.takesTraffic) {
-    return { shape: "serving", tone: "good", text: "Serving", why: "" };
+    return { shape: "serving", tone: "good", text: "Serving", detail: "" };
   }
-  return { shape: "idle", tone: "", text: "Idle", why: node.weight === 0 ? "Its weight is 0" : "Takes no traffic" };
+  return { shape: "idle", tone: "", text: "Idle", detail: node.weight === 0 ? "Weight is 0" : "Receives no traffic" };
 }
 
 // Rendering -----------------------------------------------------------------------------------------------------------
@@ -146,12 +151,12 @@ function render(status) {
   byId("no-regions").hidden = status.regions.length > 0;
   reconcile(byId("clusters"), status.clusters, (cluster) => cluster.id, newCluster, renderCluster);
   reconcile(byId("regions"), status.regions, (region) => region.id, newRegion, (row, region) => renderRegion(row, region, status.regions));
-  renderMoves();
-  wantMoves(status.regions);
+  renderRegionTasks();
+  startRegionTaskPolling(status.regions);
   renderNotices();
-  wantFailovers(status.clusters);
+  refreshFailoversIfChanged(status.clusters);
   pollReadiness();
-  setText(byId("table-note"), "Seen by this gateway, routing by revision " + status.tableRevision + ".");
+  setText(byId("table-note"), "Status as seen by this gateway, at routing table revision " + status.tableRevision + ".");
 }
 
 function renderFraction(target, some, all) {
@@ -166,32 +171,32 @@ function renderFraction(target, some, all) {
 
 function renderNotices() {
   const notices = [];
-  if (session.failures > 1 && session.heardAt !== null) {
-    notices.push({ id: "connection", text: "This gateway can't be reached. What is shown was so at " + new Date(session.heardAt).toLocaleTimeString() + "." });
+  if (session.failures > 1 && session.lastReceivedAt !== null) {
+    notices.push({ id: "connection", text: "This gateway is unreachable. Showing the status as of " + new Date(session.lastReceivedAt).toLocaleTimeString() + "." });
   }
-  if (!session.storeInContact) {
-    notices.push({ id: "store", text: "The cluster-state store is out of contact. Routing goes on by the last state known, which is shown here." });
+  if (!session.storeReachable) {
+    notices.push({ id: "store", text: "The cluster state store is unreachable. Routing continues with the last known state, which is shown here." });
   }
-  if (session.status && session.status.pausedEverywhere) {
+  if (session.status && session.status.globalPause) {
     notices.push({
       id: "paused",
-      action: "resumeEverywhere",
-      text: "Automatic failover is paused in every cluster " + byWhom(session.status.pausedEverywhere),
+      action: "resumeGlobal",
+      text: "Automatic failover is paused for all clusters " + describePause(session.status.globalPause),
     });
   }
   for (const { id, primary, spares, fault, lostDependency } of session.status ? session.status.clusters : []) {
     if (fault && new Date(fault.until) > new Date()) {
-      const done = [fault.delay && "delayed by " + fault.delay, fault.abort && "answered " + fault.abort].filter(Boolean).join(" and ");
-      notices.push({ id: "fault-" + id, text: "Drill by " + fault.by + ": " + fault.percent + "% of the requests to " + id + " are " + done + " until " + new Date(fault.until).toLocaleTimeString() + "." });
+      const effects = [fault.delay && "delayed by " + fault.delay, fault.abort && "aborted with status " + fault.abort].filter(Boolean).join(" and ");
+      notices.push({ id: "fault-" + id, text: "Fault injected by " + fault.by + ": " + fault.percent + "% of the requests to " + id + " are " + effects + " until " + new Date(fault.until).toLocaleTimeString() + "." });
     }
     if (lostDependency) {
-      notices.push({ id: "dependency-" + id, text: "The cluster " + id + " depends on " + lostDependency + ", which is down. Until it is back, failed checks don't make nodes of " + id + " unhealthy unless they refuse connections." });
+      notices.push({ id: "dependency-" + id, text: "Cluster " + id + " depends on " + lostDependency + ", which is down. Until it recovers, failed checks do not mark nodes of " + id + " as unhealthy unless they refuse connections." });
     }
     if (primary && primary.blocked) {
-      notices.push({ id: "blocked-" + id, tone: "bad", text: "The primary of " + id + " may be lost and is not replaced. Its cluster says why." });
+      notices.push({ id: "blocked-" + id, tone: "bad", text: "The primary of " + id + " may be down, and failover is blocked. See the cluster for the reason." });
     }
-    if (spares && spares.lacking > 0) {
-      notices.push({ id: "lacking-" + id, tone: "bad", text: "The cluster " + id + " lacks nodes, and no spare is left that could take traffic." });
+    if (spares && spares.shortfall > 0) {
+      notices.push({ id: "shortfall-" + id, tone: "bad", text: "Cluster " + id + " has too few nodes, and no spare is available." });
     }
   }
   reconcile(byId("notices"), notices, (notice) => notice.id, newNotice, (line, notice) => setText(line.firstChild, notice.text));
@@ -221,7 +226,7 @@ function renderRegion(row, region, regions) {
   setText(row.querySelector(".name"), region.displayName);
   setText(row.querySelector(".id"), region.displayName === region.id ? "" : region.id);
   setText(row.querySelector(".zones"), region.zones.join(", "));
-  setText(row.querySelector(".taking"), (region.off ? "Off, " : region.share < 100 ? "Gets " + region.share + " %, " : "") + region.takingTraffic + " of " + region.nodes);
+  setText(row.querySelector(".taking"), (region.off ? "Off, " : region.share < 100 ? region.share + "% share, " : "") + region.takingTraffic + " of " + region.nodes);
   renderEvacuate(row.querySelector(".actions"), region, regions);
 }
 
@@ -233,14 +238,14 @@ function newCluster(cluster) {
   card.setAttribute("aria-labelledby", title.id);
   const header = element("header");
   const panic = element("p", "panic");
-  panic.textContent = "Panic: too few nodes are fit, so requests are spread over all of them.";
+  panic.textContent = "Panic mode: too few nodes are available, so requests are distributed over all nodes.";
   header.append(title, element("p", "counts"), panic);
 
   const table = element("table", "nodes");
   const caption = element("caption", "unseen", "Nodes of cluster " + cluster.id);
   const head = element("thead");
   const columns = element("tr");
-  for (const [text, className] of [["Node", ""], ["State", ""], ["Verdict since", ""], ["Zone and address", ""], ["Under way", "number"]]) {
+  for (const [text, className] of [["Node", ""], ["State", ""], ["Verdict since", ""], ["Zone and address", ""], ["In flight", "number"]]) {
     const column = element("th", className, text);
     column.scope = "col";
     columns.append(column);
@@ -253,7 +258,7 @@ function newCluster(cluster) {
 
 function renderCluster(card, cluster) {
   setText(card.querySelector("h3"), cluster.id);
-  setText(card.querySelector(".counts"), cluster.takingTraffic + " of " + plural(cluster.nodes, "node takes", "nodes take") + " traffic, " + cluster.healthy + " healthy");
+  setText(card.querySelector(".counts"), cluster.takingTraffic + " of " + plural(cluster.nodes, "node receives", "nodes receive") + " traffic, " + cluster.healthy + " healthy");
   card.querySelector(".panic").hidden = !cluster.panic;
   renderPrimary(card.querySelector(".primary"), cluster);
   renderSpares(card.querySelector(".spares"), cluster);
@@ -270,7 +275,7 @@ function newNode() {
   const where = element("td", "where");
   where.append(element("span", "zone"), element("span", "soft address"));
   const outstanding = element("td", "number outstanding");
-  for (const [cell, label] of [[since, "Verdict since"], [where, "Zone and address"], [outstanding, "Under way"]]) {
+  for (const [cell, label] of [[since, "Verdict since"], [where, "Zone and address"], [outstanding, "In flight"]]) {
     cell.dataset.label = label;
   }
   row.append(name, state, since, where, outstanding);
@@ -288,7 +293,7 @@ function renderNode(row, node) {
   const state = stateOf(node);
   showState(row.querySelector(".state"), state);
   setText(row.querySelector(".name"), node.id + (node.role === "ACTIVE" ? "" : " (" + node.role.toLowerCase() + ")"));
-  setText(row.querySelector(".why"), state.why);
+  setText(row.querySelector(".why"), state.detail);
   setText(row.querySelector(".zone"), node.region + " / " + node.zone);
   setText(row.querySelector(".address"), node.address + (node.weight === 1 ? "" : ", weight " + node.weight));
   setText(row.querySelector(".outstanding"), node.outstanding);
@@ -307,17 +312,17 @@ function renderNode(row, node) {
 
 const events = { timer: null, dueAt: Infinity, readAt: 0, reading: false };
 
-/** Has the journal read after the delay, or before it if that was wanted already. */
-function wantEvents(delay) {
+/** Schedules a journal read after the delay, unless an earlier read is already scheduled. */
+function scheduleEventsRead(delay) {
   const dueAt = Math.max(Date.now() + delay, events.readAt + EVENTS_INTERVAL_MS);
   if (dueAt < events.dueAt) {
-    forgetEvents();
+    cancelEventsRead();
     events.dueAt = dueAt;
     events.timer = setTimeout(readEvents, dueAt - Date.now());
   }
 }
 
-function forgetEvents() {
+function cancelEventsRead() {
   clearTimeout(events.timer);
   events.dueAt = Infinity;
 }
@@ -329,7 +334,7 @@ async function readEvents() {
     return;
   }
   if (events.reading) {
-    wantEvents(EVENTS_INTERVAL_MS);
+    scheduleEventsRead(EVENTS_INTERVAL_MS);
     return;
   }
   events.reading = true;
@@ -348,13 +353,13 @@ async function readEvents() {
       renderEvents(page.items);
     }
   } catch (failure) {
-    console.info("the journal could not be read:", failure.message);
+    console.info("Could not read the journal:", failure.message);
     if (token === session.token) {
-      showEventsNote("The journal can't be read right now. " + (byId("events").childElementCount ? "These are the last events read." : ""));
+      showEventsNote("The journal is unavailable. " + (byId("events").childElementCount ? "Showing the last events received." : ""));
     }
   } finally {
     events.reading = false;
-    wantEvents(EVENTS_REFRESH_MS);
+    scheduleEventsRead(EVENTS_REFRESH_MS);
   }
 }
 
@@ -369,7 +374,7 @@ function renderEvents(items) {
   showEventsNote("");
   if (shown.length === 0) {
     byId("events-note").hidden = false;
-    setText(byId("events-note"), "Nothing has happened yet.");
+    setText(byId("events-note"), "No events yet.");
   }
 }
 
@@ -389,9 +394,9 @@ function renderEvent(line, event) {
   setText(line.querySelector(".by"), " · " + event.actor + " · revision " + event.revision);
 }
 
-// The live connection -------------------------------------------------------------------------------------------------
+// Status stream -------------------------------------------------------------------------------------------------------
 
-const session = { token: null, generation: 0, abort: null, retryTimer: null, failures: 0, revision: null, heardAt: null, storeInContact: true, status: null };
+const session = { token: null, generation: 0, abort: null, retryTimer: null, failures: 0, revision: null, lastReceivedAt: null, storeReachable: true, status: null };
 
 function showConnection(state, text) {
   const connection = byId("connection");
@@ -401,21 +406,21 @@ function showConnection(state, text) {
 }
 
 function connect() {
-  stop();
+  disconnect();
   const generation = session.generation;
   if (session.failures === 0) {
     showConnection("waiting", "Connecting");
   }
-  follow(generation).catch((failure) => {
+  readStatusStream(generation).catch((failure) => {
     if (generation === session.generation) {
-      console.info("the status stream ended:", failure.message);
+      console.info("The status stream ended:", failure.message);
       reconnectLater();
     }
   });
 }
 
-/** Ends what is under way; nothing of it may touch the page any more. */
-function stop() {
+/** Aborts the current stream and any pending reconnect. Late results are ignored. */
+function disconnect() {
   session.generation += 1;
   clearTimeout(session.retryTimer);
   if (session.abort) {
@@ -424,10 +429,10 @@ function stop() {
   }
 }
 
-async function follow(generation) {
+async function readStatusStream(generation) {
   const abort = new AbortController();
   session.abort = abort;
-  let silence = setTimeout(() => abort.abort(), SILENCE_LIMIT_MS);
+  let idleTimer = setTimeout(() => abort.abort(), STREAM_IDLE_TIMEOUT_MS);
   try {
     const response = await fetch("/api/v1/status/stream", {
       headers: { Authorization: "Bearer " + session.token, Accept: "text/event-stream" },
@@ -438,7 +443,7 @@ async function follow(generation) {
       return;
     }
     if (response.status === 401 || response.status === 403) {
-      refuse(response.status === 401 ? "This token is not known here." : "This token lacks the scope read.");
+      rejectToken(response.status === 401 ? "The token is not valid." : "The token does not have the read scope.");
       return;
     }
     if (!response.ok) {
@@ -454,23 +459,23 @@ async function follow(generation) {
       if (done) {
         throw new Error("the server closed the stream");
       }
-      clearTimeout(silence);
-      silence = setTimeout(() => abort.abort(), SILENCE_LIMIT_MS);
-      session.heardAt = Date.now();
+      clearTimeout(idleTimer);
+      idleTimer = setTimeout(() => abort.abort(), STREAM_IDLE_TIMEOUT_MS);
+      session.lastReceivedAt = Date.now();
       const blocks = (rest + value).split("\n\n");
       rest = blocks.pop();
       const newest = blocks.map(dataOf).filter((data) => data !== "").pop();
       if (newest !== undefined) {
-        live(JSON.parse(newest));
+        onStatus(JSON.parse(newest));
       }
     }
   } finally {
-    clearTimeout(silence);
+    clearTimeout(idleTimer);
     abort.abort();
   }
 }
 
-/** The data of one server-sent event; empty for a comment. */
+/** Returns the data of one server-sent event, or an empty string for a comment. */
 function dataOf(block) {
   return block
     .split("\n")
@@ -479,9 +484,9 @@ function dataOf(block) {
     .join("\n");
 }
 
-function live(status) {
+function onStatus(status) {
   session.failures = 0;
-  session.storeInContact = status.storeInContact;
+  session.storeReachable = status.storeReachable;
   session.status = status;
   byId("status").dataset.known = "yes";
   byId("status").hidden = false;
@@ -489,12 +494,12 @@ function live(status) {
   render(status);
   if (session.revision !== status.tableRevision) {
     session.revision = status.tableRevision;
-    wantEvents(0);
+    scheduleEventsRead(0);
   }
 }
 
-/** After something was read that the status doesn't hold. */
-function renderAgain() {
+/** Renders the last status again, after data from another endpoint has changed. */
+function rerender() {
   if (session.status) {
     render(session.status);
   }
@@ -502,10 +507,10 @@ function renderAgain() {
 
 function reconnectLater() {
   session.failures += 1;
-  const longest = Math.min(LAST_RETRY_MS, FIRST_RETRY_MS * 2 ** (session.failures - 1));
+  const backoff = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** (session.failures - 1));
   showConnection("waiting", "Reconnecting");
   renderNotices();
-  session.retryTimer = setTimeout(connect, longest / 2 + (Math.random() * longest) / 2);
+  session.retryTimer = setTimeout(connect, backoff / 2 + (Math.random() * backoff) / 2);
 }
 
 window.addEventListener("online", () => {
@@ -514,7 +519,7 @@ window.addEventListener("online", () => {
   }
 });
 
-// Signing in ----------------------------------------------------------------------------------------------------------
+// Authentication ------------------------------------------------------------------------------------------------------
 
 function signIn(token) {
   sessionStorage.setItem(TOKEN_KEY, token);
@@ -527,17 +532,17 @@ function signIn(token) {
   connect();
 }
 
-function askForToken() {
-  stop();
-  forgetEvents();
+function showSignIn() {
+  disconnect();
+  cancelEventsRead();
   sessionStorage.removeItem(TOKEN_KEY);
   session.token = null;
-  session.heardAt = null;
-  session.storeInContact = true;
+  session.lastReceivedAt = null;
+  session.storeReachable = true;
   session.status = null;
   closeAction();
-  forgetFailovers();
-  forgetMoves();
+  resetFailovers();
+  resetRegionTasks();
   for (const id of ["clusters", "regions", "events", "notices"]) {
     byId(id).replaceChildren();
   }
@@ -550,52 +555,52 @@ function askForToken() {
   byId("token").focus();
 }
 
-function refuse(why) {
-  askForToken();
-  showConnection("refused", "Token refused");
-  setText(byId("token-error"), why);
+function rejectToken(detail) {
+  showSignIn();
+  showConnection("rejected", "Token rejected");
+  setText(byId("token-error"), detail);
 }
 
 byId("token-form").addEventListener("submit", (submitted) => {
   submitted.preventDefault();
   const token = byId("token").value.trim();
   byId("token").value = "";
-  // What a header can't carry can't be a token either.
+  // A token must be valid in an HTTP header.
   if (/^[\x21-\x7e]+$/.test(token)) {
     signIn(token);
-    // The field that had the focus is gone from the page.
+    // The focused field is now hidden.
     byId("main").focus();
   } else {
-    setText(byId("token-error"), "A token has no blanks and only plain characters.");
+    setText(byId("token-error"), "A token must contain only printable ASCII characters and no spaces.");
   }
 });
 
-byId("forget").addEventListener("click", askForToken);
+byId("forget").addEventListener("click", showSignIn);
 
-/** A token given as /#token=… goes no further than this: the address bar and the history lose it at once. */
-function takeTokenFromAddress() {
-  const given = new URLSearchParams(location.hash.slice(1)).get("token");
-  if (given !== null) {
+/** Returns the token from /#token=…, and immediately removes it from the address bar and the history. */
+function consumeTokenFromUrl() {
+  const fragmentToken = new URLSearchParams(location.hash.slice(1)).get("token");
+  if (fragmentToken !== null) {
     history.replaceState(null, "", location.pathname + location.search);
   }
-  return given && /^[\x21-\x7e]+$/.test(given) ? given : null;
+  return fragmentToken && /^[\x21-\x7e]+$/.test(fragmentToken) ? fragmentToken : null;
 }
 
-function begin() {
-  const token = takeTokenFromAddress() || sessionStorage.getItem(TOKEN_KEY);
+function init() {
+  const token = consumeTokenFromUrl() || sessionStorage.getItem(TOKEN_KEY);
   if (token) {
     signIn(token);
   } else {
-    askForToken();
+    showSignIn();
   }
 }
 
 window.addEventListener("hashchange", () => {
-  const token = takeTokenFromAddress();
+  const token = consumeTokenFromUrl();
   if (token) {
     signIn(token);
   }
 });
 
-prepareActions();
-begin();
+initActionDialog();
+init();

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What the simulated services would log is told by the story of a seed that fails. -->
+<!-- Logging is off because a failing seed prints its own event trace. -->
 <configuration>
   <root level="OFF"/>
 </configuration>

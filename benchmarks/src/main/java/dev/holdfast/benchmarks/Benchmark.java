@@ -8,41 +8,45 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** What every benchmark does: it says what it lacks, or measures and ends with a {@link Conclusion}. */
+/** Base class of all benchmarks. Checks the prerequisites, runs the measurement and prints a {@link BenchmarkResult}. */
 public abstract class Benchmark implements Callable<Integer> {
 
     @Option(
             names = "--folder",
             paramLabel = "FOLDER",
-            description = "Where data and logs are kept afterwards (default: a temporary folder).")
+            description = "Directory for data and logs, retained after the run (default: a temporary directory).")
     private Optional<Path> folder = Optional.empty();
 
-    /** Runs it as its script was called, and ends this process: with 0 when all held that it insists on. */
+    /** Runs the benchmark with the given command-line arguments and exits the JVM, with status 0 if it passed. */
     protected static void execute(Benchmark benchmark, String... arguments) {
         System.exit(new CommandLine(benchmark)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .execute(arguments));
     }
 
-    /** What has to be installed or allowed before, for people; empty when all is there. */
-    protected abstract Optional<String> obstacle();
+    /** Describes what must be installed or permitted first. Empty if all prerequisites are met. */
+    protected abstract Optional<String> missingPrerequisite();
 
-    /** @param data an existing folder for whatever is written */
-    protected abstract Conclusion measure(Path data) throws Exception;
+    /**
+     * Runs the measurement.
+     *
+     * @param data an existing directory for all output files
+     */
+    protected abstract BenchmarkResult measure(Path data) throws Exception;
 
     @Override
     public final Integer call() throws Exception {
-        Optional<String> obstacle = obstacle();
-        if (obstacle.isPresent()) {
-            System.err.println(obstacle.get());
+        Optional<String> missingPrerequisite = missingPrerequisite();
+        if (missingPrerequisite.isPresent()) {
+            System.err.println(missingPrerequisite.get());
             return CommandLine.ExitCode.SOFTWARE;
         }
-        Conclusion conclusion = measure(open());
-        conclusion.print();
-        return conclusion.held() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+        BenchmarkResult result = measure(createDataDirectory());
+        result.print();
+        return result.passed() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
-    private Path open() throws IOException {
+    private Path createDataDirectory() throws IOException {
         Path data = folder.isPresent()
                 ? Files.createDirectories(folder.get())
                 : Files.createTempDirectory("holdfast-benchmark");

@@ -6,26 +6,26 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A table to be pasted into a document, which can be read in a terminal as well. */
+/** A Markdown table with aligned columns, so that it is also readable in a terminal. */
 public final class MarkdownTable {
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** @param heads of the columns */
-    public MarkdownTable(String... heads) {
-        rows.add(List.of(heads));
+    public MarkdownTable(String... headers) {
+        rows.add(List.of(headers));
     }
 
-    /** @param cells one for each column */
+    /** Adds a row with one cell per column. */
     public MarkdownTable row(Object... cells) {
         if (cells.length != rows.getFirst().size()) {
-            throw new IllegalArgumentException(rows.getFirst() + " are the columns, not " + Arrays.toString(cells));
+            throw new IllegalArgumentException("row must have one cell for each of the columns " + rows.getFirst()
+                    + " (got " + Arrays.toString(cells) + ")");
         }
         rows.add(Arrays.stream(cells).map(String::valueOf).toList());
         return this;
     }
 
-    /** The heads, the line under them, and the rows. */
+    /** Returns the header line, the separator line and the rows. */
     public List<String> lines() {
         int[] widths = IntStream.range(0, rows.getFirst().size())
                 .map(column -> rows.stream()

@@ -3,12 +3,14 @@ package dev.holdfast.benchmarks;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
-/** The value in the middle. */
+/** Computes medians. */
 public final class Median {
 
     private Median() {}
 
-    /** Of an even number of values the mean of the two in the middle, rounded. There must be one. */
+    /**
+     * Returns the median of a non-empty stream. For an even count, this is the rounded mean of the two middle values.
+     */
     public static long of(LongStream values) {
         long[] sorted = values.sorted().toArray();
         int middle = sorted.length / 2;

@@ -10,23 +10,27 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The load generator of that name: each of its connections sends the next request when the last one is answered. */
+/** Runs wrk, a closed-loop load generator: each connection sends its next request after receiving a response. */
 public final class Wrk {
 
-    private static final Path PROGRAM = Path.of("/usr/bin/wrk");
+    private static final Path EXECUTABLE = Path.of("/usr/bin/wrk");
 
     private static final Pattern P99 = Pattern.compile("99%\\s+([\\d.]+)(us|ms|s)");
 
     private static final Pattern REQUESTS = Pattern.compile("(\\d+) requests in ");
 
-    private static final Pattern FAILED = Pattern.compile("Non-2xx or 3xx responses: (\\d+)");
+    private static final Pattern ERROR_RESPONSES = Pattern.compile("Non-2xx or 3xx responses: (\\d+)");
 
-    private static final Pattern BROKEN =
+    private static final Pattern SOCKET_ERRORS =
             Pattern.compile("Socket errors: connect (\\d+), read (\\d+), write (\\d+), timeout (\\d+)");
 
     private Wrk() {}
 
-    /** @param failed requests with another status than a good one, or none */
+    /**
+     * The result of one wrk run.
+     *
+     * @param failed requests that received an error status or no response
+     */
     public record Result(long requests, long failed, Duration p99, int seconds) {
 
         public long requestsPerSecond() {
@@ -34,39 +38,43 @@ public final class Wrk {
         }
     }
 
-    public static Optional<String> obstacle() {
-        return Programs.obstacle("wrk", PROGRAM);
+    public static Optional<String> missingPrerequisite() {
+        return ExternalPrograms.missingPrerequisite("wrk", EXECUTABLE);
     }
 
     public static Result run(String url, int connections, int seconds) throws IOException, InterruptedException {
         return run(url, connections, seconds, Optional.empty());
     }
 
-    /** @param script in Lua, that makes the requests */
+    /**
+     * Runs wrk.
+     *
+     * @param script a Lua script that generates the requests
+     */
     public static Result run(String url, int connections, int seconds, Optional<Path> script)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
-                List.of(PROGRAM.toString(), "-t1", "-c" + connections, "-d" + seconds + "s", "--latency"));
+                List.of(EXECUTABLE.toString(), "-t1", "-c" + connections, "-d" + seconds + "s", "--latency"));
         script.ifPresent(file -> command.addAll(List.of("-s", file.toString())));
         command.add(url);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new IOException("wrk failed: " + told);
+            throw new IOException("wrk failed: " + output);
         }
-        long broken = found(BROKEN, told)
+        long socketErrors = findMatch(SOCKET_ERRORS, output)
                 .map(match -> Long.parseLong(match.group(1))
                         + Long.parseLong(match.group(2))
                         + Long.parseLong(match.group(3))
                         + Long.parseLong(match.group(4)))
                 .orElse(0L);
         return new Result(
-                Long.parseLong(required(REQUESTS, told).group(1)),
-                broken
-                        + found(FAILED, told)
+                Long.parseLong(requireMatch(REQUESTS, output).group(1)),
+                socketErrors
+                        + findMatch(ERROR_RESPONSES, output)
                                 .map(match -> Long.parseLong(match.group(1)))
                                 .orElse(0L),
-                duration(required(P99, told)),
+                duration(requireMatch(P99, output)),
                 seconds);
     }
 
@@ -79,11 +87,11 @@ public final class Wrk {
         return Duration.ofNanos(Math.round(Double.parseDouble(match.group(1)) * nanosOfUnit));
     }
 
-    private static MatchResult required(Pattern pattern, String told) throws IOException {
-        return found(pattern, told).orElseThrow(() -> new IOException("wrk says something else: " + told));
+    private static MatchResult requireMatch(Pattern pattern, String output) throws IOException {
+        return findMatch(pattern, output).orElseThrow(() -> new IOException("unexpected wrk output: " + output));
     }
 
-    private static Optional<MatchResult> found(Pattern pattern, String told) {
-        return pattern.matcher(told).results().findFirst();
+    private static Optional<MatchResult> findMatch(Pattern pattern, String output) {
+        return pattern.matcher(output).results().findFirst();
     }
 }

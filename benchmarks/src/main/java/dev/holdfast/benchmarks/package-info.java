@@ -1,4 +1,4 @@
-/** What the benchmarks share. */
+/** Code shared by all benchmarks. */
 @NullMarked
 package dev.holdfast.benchmarks;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MarkdownTableTest {
 
     @Test
-    void columnsStandUnderOneAnother() {
+    void alignsColumns() {
         assertThat(new MarkdownTable("", "Errors")
                         .row("Holdfast", 0)
                         .row("nginx", "1,204")
@@ -21,7 +21,7 @@ class MarkdownTableTest {
     }
 
     @Test
-    void aRowHasACellForEachColumn() {
+    void rejectsRowWithWrongCellCount() {
         MarkdownTable table = new MarkdownTable("", "Errors");
 
         assertThatThrownBy(() -> table.row("Holdfast")).isInstanceOf(IllegalArgumentException.class);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MedianTest {
 
     @Test
-    void leavesTheExtremesOut() {
+    void ignoresExtremeValues() {
         assertThat(Median.of(LongStream.of(3))).isEqualTo(3);
         assertThat(Median.of(LongStream.of(900, 1, 2))).isEqualTo(2);
         assertThat(Median.of(LongStream.of(900, 5, 1, 2))).isEqualTo(4);

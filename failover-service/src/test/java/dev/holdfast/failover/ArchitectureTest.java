@@ -7,13 +7,13 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.testing.HouseRules;
+import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule decisionsAreMadeWithoutDoingAnything = classes()
+    static final ArchRule operationDecisionsHaveNoSideEffects = classes()
             .that()
             .resideInAPackage("dev.holdfast.failover.operation..")
             .should()
@@ -28,7 +28,7 @@ class ArchitectureTest {
                     "dev.holdfast.failover.operation..");
 
     @ArchTest
-    static final ArchRule promotionsAreDecidedWithoutDoingAnything = classes()
+    static final ArchRule promotionDecisionsHaveNoSideEffects = classes()
             .that()
             .resideInAPackage("dev.holdfast.failover.promotion..")
             .should()
@@ -37,20 +37,21 @@ class ArchitectureTest {
                     "java..", "org.jspecify..", "dev.holdfast.model..", "dev.holdfast.failover.promotion..");
 
     @ArchTest
-    static final ArchRule promotionsKnowNoClock = HouseRules.decidesWithoutDoing("dev.holdfast.failover.promotion..");
+    static final ArchRule promotionDecisionsDoNotReadClock =
+            ArchitectureRules.hasNoSideEffects("dev.holdfast.failover.promotion..");
 
     @ArchTest
-    static final ArchRule whatIsPublishedIsDecidedWithoutDoingAnything =
-            HouseRules.decidesWithoutDoing("dev.holdfast.failover.publication.plan..");
+    static final ArchRule publicationDecisionsHaveNoSideEffects =
+            ArchitectureRules.hasNoSideEffects("dev.holdfast.failover.publication.plan..");
 
     @ArchTest
-    static final ArchRule timeChanceAndIdsComeFromOutside = HouseRules.TIME_CHANCE_AND_IDS_COME_FROM_OUTSIDE;
+    static final ArchRule clocksRandomnessAndIdsAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 
     @ArchTest
-    static final ArchRule servicesNeverImportOneAnother = HouseRules.importsNoOtherServiceThan("failover");
+    static final ArchRule servicesNeverImportOneAnother = ArchitectureRules.importsNoOtherServiceThan("failover");
 
     @ArchTest
-    static final ArchRule onlyTheWiringKnowsTheSettings = noClasses()
+    static final ArchRule onlyConfigPackageDependsOnSettings = noClasses()
             .that()
             .resideInAPackage("dev.holdfast.failover..")
             .and()

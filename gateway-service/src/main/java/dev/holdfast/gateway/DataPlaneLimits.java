@@ -7,51 +7,54 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * How much clients and nodes may send over the data port, and for how long they may be silent.
+ * Size limits and idle timeouts of the data port.
  *
- * @param requestLine longest request line of a client, and status line of a node; default 16 KiB
- * @param headers of a request, and of a node's answer; default 64 KiB
- * @param body of a request, unless its cluster says otherwise; null, the default, for any size, as bodies are streamed
- * @param collectedBody of a GET, HEAD or DELETE, which the HTTP client takes in whole before it sends it; default 1 MiB
- * @param clientIdle a client's connection may stay without the whole head of its next request; default 75 s, longer
- *     than load balancers in front keep theirs
- * @param bodyIdle a client may be silent in the middle of its request's body; default 30 s
- * @param answerIdle nothing may pass for, either way, after an answer has begun or a WebSocket was opened; default 5 min
+ * @param requestLine maximum length of a request line or status line; default 16 KiB
+ * @param headers maximum size of the request or response headers; default 64 KiB
+ * @param body maximum size of a request body, unless the cluster overrides it; default null (unlimited), because bodies
+ *     are streamed
+ * @param maxBufferedBody maximum body size of a GET, HEAD or DELETE request, which the HTTP client buffers before
+ *     sending; default 1 MiB
+ * @param clientIdleTimeout how long a connection may wait for the complete headers of its next request; default 75 s, which is
+ *     longer than the idle timeout of load balancers in front of the gateway
+ * @param bodyIdleTimeout how long a client may stall while sending a request body; default 30 s
+ * @param streamIdleTimeout how long a response or WebSocket may transfer no data in either direction; default 5 min
  */
 public record DataPlaneLimits(
         @DefaultValue("16KB") DataSize requestLine,
         @DefaultValue("64KB") DataSize headers,
         @Nullable DataSize body,
-        @DefaultValue("1MB") DataSize collectedBody,
-        @DefaultValue("75s") Duration clientIdle,
-        @DefaultValue("30s") Duration bodyIdle,
-        @DefaultValue("5m") Duration answerIdle) {
+        @DefaultValue("1MB") DataSize maxBufferedBody,
+        @DefaultValue("75s") Duration clientIdleTimeout,
+        @DefaultValue("30s") Duration bodyIdleTimeout,
+        @DefaultValue("5m") Duration streamIdleTimeout) {
 
-    private static final DataSize MOST = DataSize.ofMegabytes(16);
+    private static final DataSize MAX_SIZE = DataSize.ofMegabytes(16);
 
     public DataPlaneLimits {
-        Map.of("request-line", requestLine, "headers", headers, "collected-body", collectedBody)
+        Map.of("request-line", requestLine, "headers", headers, "max-buffered-body", maxBufferedBody)
                 .forEach((name, size) -> requireSize(name, size));
         if (body != null && body.toBytes() < 1) {
-            throw new IllegalArgumentException("holdfast.gateway.limits.body is 1B or more, not " + body);
+            throw new IllegalArgumentException("holdfast.gateway.limits.body must be at least 1B (got " + body + ")");
         }
         Map.of(
-                        "client-idle", clientIdle,
-                        "body-idle", bodyIdle,
-                        "answer-idle", answerIdle)
+                        "client-idle-timeout", clientIdleTimeout,
+                        "body-idle-timeout", bodyIdleTimeout,
+                        "stream-idle-timeout", streamIdleTimeout)
                 .forEach(DataPlaneLimits::requirePositive);
     }
 
     private static void requireSize(String name, DataSize size) {
-        if (size.toBytes() < 1 || size.compareTo(MOST) > 0) {
-            throw new IllegalArgumentException(
-                    "holdfast.gateway.limits." + name + " is 1B to " + MOST.toMegabytes() + "MB, not " + size);
+        if (size.toBytes() < 1 || size.compareTo(MAX_SIZE) > 0) {
+            throw new IllegalArgumentException("holdfast.gateway.limits." + name + " must be between 1B and "
+                    + MAX_SIZE.toMegabytes() + "MB (got " + size + ")");
         }
     }
 
     private static void requirePositive(String name, Duration time) {
         if (time.toMillis() < 1) {
-            throw new IllegalArgumentException("holdfast.gateway.limits." + name + " is 1ms or more, not " + time);
+            throw new IllegalArgumentException(
+                    "holdfast.gateway.limits." + name + " must be at least 1ms (got " + time + ")");
         }
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.client.ReactorResourceFactory;
 
-/** What both planes share. The one meter registry and the one availability state of the process live here. */
+/** Beans shared by the data plane and the control plane, including the meter registry and the availability state. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration({
     ApplicationAvailabilityAutoConfiguration.class,
@@ -53,13 +53,13 @@ public class GatewayConfiguration {
     }
 
     /**
-     * The process' common threads: the data plane serves on them, and both planes ask others on them. They end with what the planes
-     * share, as each plane may still need them when the other one is closed.
+     * Shared event loops. The data plane serves requests on them, and both planes use them for outbound requests. They
+     * stop with the shared context, because one plane may still need them after the other has closed.
      */
     @Bean
     ReactorResourceFactory reactorResourceFactory() {
         ReactorResourceFactory threads = new ReactorResourceFactory();
-        // Requests have ended when the threads are stopped, so there is no need to wait for more work.
+        // All requests have completed when the event loops stop, so no quiet period is needed.
         threads.setShutdownQuietPeriod(Duration.ZERO);
         return threads;
     }

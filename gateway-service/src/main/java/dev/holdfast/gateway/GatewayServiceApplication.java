@@ -16,12 +16,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
- * The gateway process: one context without a web server holds what both planes share, and each plane is a child context
- * with its own port. Nothing is scanned across them: what a plane serves is what its own class names.
+ * Starts the gateway. A parent context without a web server holds the shared beans, and each plane is a child context
+ * with its own port. There is no component scanning: each plane serves only what its configuration class imports.
  */
 public final class GatewayServiceApplication {
 
-    /** Spring's own way to end after the start would end before there are planes. */
+    /** Replaces the equivalent Spring option, which would exit before the planes have started. */
     private static final String EXIT_AFTER_START = "holdfast.gateway.exit-after-start";
 
     private GatewayServiceApplication() {}
@@ -33,11 +33,11 @@ public final class GatewayServiceApplication {
         }
     }
 
-    /** Starts the process, with the store that {@code store} adds to the shared context. */
+    /** Starts the gateway. {@code store} adds the cluster state store to the shared context. */
     static RunningGateway start(UnaryOperator<SpringApplicationBuilder> store, String... args) {
         ConfigurableApplicationContext shared = store.apply(new SpringApplicationBuilder(GatewayConfiguration.class))
                 .web(WebApplicationType.NONE)
-                .initializers(context -> refuseOnePortForBoth(context.getEnvironment()))
+                .initializers(context -> rejectServerPortProperty(context.getEnvironment()))
                 .run(args);
         try {
             ConfigurableApplicationContext dataPlane = startPlane(shared, DataPlane.class, "data-plane", args);
@@ -50,13 +50,14 @@ public final class GatewayServiceApplication {
         }
     }
 
-    private static void refuseOnePortForBoth(Environment environment) {
+    private static void rejectServerPortProperty(Environment environment) {
         String port = environment.getProperty("server.port");
         if (port != null) {
             throw new InvalidConfigurationPropertyValueException(
                     "server.port",
                     port,
-                    "The gateway has two ports: set holdfast.gateway.data-port and holdfast.gateway.control-port.");
+                    "The gateway has two ports. Set holdfast.gateway.data-port and "
+                            + "holdfast.gateway.control-port instead.");
         }
     }
 
@@ -72,8 +73,8 @@ public final class GatewayServiceApplication {
     }
 
     /**
-     * Spring Cloud Context (5.0) resets logging for each application that starts, before a child has its parent's
-     * properties. Each plane therefore needs the logging configuration again.
+     * Spring Cloud Context 5.0 resets logging whenever an application starts, before a child context inherits the
+     * properties of its parent. Each plane therefore needs its own copy of the logging configuration.
      */
     private static Map<String, Object> loggingProperties(Environment environment) {
         Map<String, Object> properties = new HashMap<>();

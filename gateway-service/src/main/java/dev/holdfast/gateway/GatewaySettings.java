@@ -8,14 +8,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How this gateway runs.
+ * General settings of the gateway.
  *
- * @param dataPort where users' requests come in; 0 for any free port
- * @param controlPort where operators come in; 0 for any free port
- * @param snapshotFile where the last good cluster state is kept
- * @param trustedProxies addresses and ranges of the proxies in front of the data port that are believed when they tell who asks
- * @param upstream how connections to nodes are kept
- * @param limits of the data port
+ * @param dataPort port for client traffic; 0 selects a free port
+ * @param controlPort port for the control API and the console; 0 selects a free port
+ * @param snapshotFile file that stores the last known good cluster state
+ * @param trustedProxies addresses and CIDR ranges of proxies whose forwarding headers are trusted
+ * @param upstream connection pool settings
+ * @param limits limits of the data port
  */
 @ConfigurationProperties("holdfast.gateway")
 public record GatewaySettings(
@@ -28,28 +28,28 @@ public record GatewaySettings(
 
     public GatewaySettings {
         trustedProxies = List.copyOf(trustedProxies);
-        // A range that can't be read stops the start.
+        // Fail at startup if a range is invalid.
         var _ = trusted(trustedProxies);
     }
 
-    /** The proxies in front of the data port that are believed. */
+    /** Returns the trusted proxies in front of the data port. */
     public TrustedAddresses trusted() {
         return trusted(trustedProxies);
     }
 
-    private static TrustedAddresses trusted(List<String> written) {
-        return new TrustedAddresses("holdfast.gateway.trusted-proxies", written);
+    private static TrustedAddresses trusted(List<String> ranges) {
+        return new TrustedAddresses("holdfast.gateway.trusted-proxies", ranges);
     }
 
     /**
-     * Connections to nodes.
+     * Settings for connections to nodes.
      *
-     * @param connectTimeout after which another node is tried; default 1 s
-     * @param maxConnections to one node; each streaming response occupies one; default 10000
-     * @param maxWaiting requests that may wait for a connection to one node; default 1000
-     * @param maxWait for a connection when all are in use; default 1 s
-     * @param maxIdle after which an unused connection is closed: before the nodes close it, or a request could be lost
-     *     on the way; default 4 s, as common servers keep a connection for 5 s or more
+     * @param connectTimeout time after which the request is retried on another node; default 1 s
+     * @param maxConnections maximum connections per node; each streaming response uses one; default 10000
+     * @param maxWaiting maximum requests per node that wait for a connection; default 1000
+     * @param maxWait how long a request waits for a connection when the pool is exhausted; default 1 s
+     * @param maxIdle time after which an idle connection is closed. It must be shorter than the keep-alive timeout of
+     *     the nodes, or a request can be lost. Default 4 s, because common servers use 5 s or more
      */
     public record Upstream(
             @DefaultValue("1s") Duration connectTimeout,
@@ -64,14 +64,15 @@ public record GatewaySettings(
             requirePositive("max-idle", maxIdle);
             if (maxConnections < 1 || maxWaiting < 1) {
                 throw new IllegalArgumentException(
-                        "holdfast.gateway.upstream: max-connections and max-waiting are 1 or more");
+                        "holdfast.gateway.upstream.max-connections and max-waiting must be at least 1 (got "
+                                + maxConnections + ", " + maxWaiting + ")");
             }
         }
 
         private static void requirePositive(String name, Duration value) {
             if (value.toMillis() < 1) {
                 throw new IllegalArgumentException(
-                        "holdfast.gateway.upstream." + name + " is 1ms or more, not " + value);
+                        "holdfast.gateway.upstream." + name + " must be at least 1ms (got " + value + ")");
             }
         }
     }

@@ -17,7 +17,10 @@ import org.springframework.context.annotation.Import;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
-/** The calls to the observers. Without a service token there are none: nobody would take them. */
+/**
+ * Configures failure hints to the observers. Hints are disabled without a service token, because observers would reject
+ * them.
+ */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
 @EnableConfigurationProperties(AccessSettings.class)

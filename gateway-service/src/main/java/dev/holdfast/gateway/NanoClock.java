@@ -2,5 +2,7 @@ package dev.holdfast.gateway;
 
 import java.util.function.LongSupplier;
 
-/** The monotonic clock, in nanoseconds; a type of its own so that nothing else is injected in its place. */
+/**
+ * A monotonic clock, in nanoseconds. It has its own type so that no other {@code LongSupplier} is injected by mistake.
+ */
 public interface NanoClock extends LongSupplier {}

@@ -1,38 +1,37 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.gateway.routing.RegionalGateways;
+import dev.holdfast.gateway.routing.GlobalRouting;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where this gateway leads requests.
+ * Selects whether this gateway is regional or global.
  *
  * @param role default {@code REGIONAL}
- * @param regionalGateways for a global gateway: the cluster whose nodes are the regional ones; empty for a regional one
+ * @param regionalGateways for a global gateway, the cluster whose nodes are the regional gateways; otherwise empty
  */
 @ConfigurationProperties("holdfast.gateway")
 public record RoleSettings(
         @DefaultValue("REGIONAL") Role role,
         @DefaultValue("") String regionalGateways) {
 
-    /** What a gateway takes for the nodes of clusters. */
+    /** Determines where the gateway sends requests. */
     public enum Role {
-        /** Their nodes. */
+        /** Routes requests to the nodes of a cluster. */
         REGIONAL,
-        /** Regional gateways. */
+        /** Routes requests to regional gateways. */
         GLOBAL
     }
 
     public RoleSettings {
         if ((role == Role.GLOBAL) == regionalGateways.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "holdfast.gateway.regional-gateways names the cluster of regional gateways"
-                            + " that holdfast.gateway.role=GLOBAL needs; set both or neither");
+            throw new IllegalArgumentException("holdfast.gateway.regional-gateways must be set if and only if "
+                    + "holdfast.gateway.role is GLOBAL (got role " + role + ")");
         }
         if (role == Role.GLOBAL) {
-            // A name that no cluster can have stops the start.
+            // Fail at startup if the cluster name is invalid.
             var _ = new ClusterId(regionalGateways);
         }
     }
@@ -41,8 +40,8 @@ public record RoleSettings(
         return role == Role.GLOBAL;
     }
 
-    /** The cluster state as this gateway routes by it. */
-    public ClusterState routed(ClusterState state) {
-        return isGlobal() ? RegionalGateways.inPlaceOfNodes(state, new ClusterId(regionalGateways)) : state;
+    /** Returns the cluster state that this gateway uses for routing. */
+    public ClusterState routingState(ClusterState state) {
+        return isGlobal() ? GlobalRouting.substituteRegionalGateways(state, new ClusterId(regionalGateways)) : state;
     }
 }

@@ -2,18 +2,18 @@ package dev.holdfast.gateway;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.activity.NodeRecords;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
-import dev.holdfast.gateway.distance.ConnectTime;
-import dev.holdfast.gateway.distance.RegionDistances;
-import dev.holdfast.gateway.ejection.Ejections;
-import dev.holdfast.gateway.forwarding.ClusterForwardings;
-import dev.holdfast.gateway.forwarding.TryOutcomes;
+import dev.holdfast.gateway.distance.ConnectLatencyProbe;
+import dev.holdfast.gateway.distance.RegionLatencyMonitor;
+import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.forwarding.AttemptRecorder;
+import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.hints.HintSender;
-import dev.holdfast.gateway.routing.CurrentTable;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.snapshot.SnapshotFile;
-import dev.holdfast.gateway.snapshot.SnapshotKeeper;
-import dev.holdfast.gateway.tcp.TcpPlane;
+import dev.holdfast.gateway.snapshot.SnapshotWriter;
+import dev.holdfast.gateway.tcp.TcpProxy;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -30,9 +30,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The routing table, what it is made from, and what follows it. */
+/** Configures the routing table, its sources, and the components that depend on it. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({GatewaySettings.class, PlaceSettings.class, RoleSettings.class})
+@EnableConfigurationProperties({GatewaySettings.class, LocalitySettings.class, RoleSettings.class})
 class RoutingConfiguration {
 
     @Bean
@@ -46,19 +46,19 @@ class RoutingConfiguration {
     }
 
     @Bean
-    CurrentTable currentTable(MeterRegistry meters) {
-        CurrentTable table = new CurrentTable();
+    RoutingTableHolder currentTable(MeterRegistry meters) {
+        RoutingTableHolder table = new RoutingTableHolder();
         Gauge.builder(
                         "holdfast.gateway.table.revision",
                         () -> table.get().revision().value())
-                .description("The revision of the routing table in force")
+                .description("Revision of the current routing table")
                 .register(meters);
         return table;
     }
 
     @Bean
-    Ejections ejections(InstantSource clock, NanoClock nanoClock) {
-        return new Ejections(clock, nanoClock);
+    OutlierDetector ejections(InstantSource clock, NanoClock nanoClock) {
+        return new OutlierDetector(clock, nanoClock);
     }
 
     @Bean
@@ -67,36 +67,36 @@ class RoutingConfiguration {
     }
 
     @Bean
-    NodeRecords nodeRecords(CurrentTable table, Ejections ejections, TcpPlane tcp) {
-        return new NodeRecords(table, ejections, tcp::connectionsTo);
+    NodeStatsRegistry nodeStatsRegistry(RoutingTableHolder table, OutlierDetector outlierDetector, TcpProxy tcp) {
+        return new NodeStatsRegistry(table, outlierDetector, tcp::connectionsTo);
     }
 
     @Bean(initMethod = "start")
-    RegionDistances regionDistances(CurrentTable table, NanoClock nanoClock) {
-        return new RegionDistances(
+    RegionLatencyMonitor regionDistances(RoutingTableHolder table, NanoClock nanoClock) {
+        return new RegionLatencyMonitor(
                 table,
-                new ConnectTime(nanoClock),
+                new ConnectLatencyProbe(nanoClock),
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().name("region-distances").daemon().factory()));
     }
 
     @Bean
-    ClusterForwardings clusterForwardings(
-            CurrentTable table,
-            Ejections ejections,
-            NodeRecords nodes,
+    ClusterForwardingRegistry clusterForwardings(
+            RoutingTableHolder table,
+            OutlierDetector outlierDetector,
+            NodeStatsRegistry nodes,
             NanoClock nanoClock,
-            PlaceSettings settings,
-            RegionDistances distances) {
-        return new ClusterForwardings(
-                new ClusterLoadBalancer.Surroundings(
+            LocalitySettings settings,
+            RegionLatencyMonitor monitor) {
+        return new ClusterForwardingRegistry(
+                new ClusterLoadBalancer.BalancerContext(
                         table,
-                        ejections,
+                        outlierDetector,
                         nodes::of,
                         ThreadLocalRandom::current,
                         nanoClock,
-                        settings.place(),
-                        distances::nearest),
+                        settings.locality(),
+                        monitor::nearest),
                 nanoClock);
     }
 
@@ -106,8 +106,8 @@ class RoutingConfiguration {
     }
 
     @Bean
-    SnapshotKeeper snapshotKeeper(SnapshotFile file, InstantSource clock, MeterRegistry meters) {
-        return new SnapshotKeeper(
+    SnapshotWriter snapshotWriter(SnapshotFile file, InstantSource clock, MeterRegistry meters) {
+        return new SnapshotWriter(
                 file,
                 clock,
                 Executors.newSingleThreadScheduledExecutor(
@@ -115,51 +115,55 @@ class RoutingConfiguration {
                 meters);
     }
 
-    /** Routes by what is on disk until the store answers, and by the store from then on. */
+    /** Routes by the snapshot on disk until the store responds, and by the store afterward. */
     @Bean(initMethod = "start")
     ClusterStateReplica clusterStateReplica(
-            ClusterStateStore store, SnapshotFile file, TableUpdates updates, TcpPlane tcp, SnapshotKeeper keeper) {
-        ClusterState start = updates.startFrom(file.read());
+            ClusterStateStore store,
+            SnapshotFile file,
+            RoutingTableUpdater updater,
+            TcpProxy tcp,
+            SnapshotWriter snapshotWriter) {
+        ClusterState start = updater.startFrom(file.read());
         tcp.accept(start);
         ClusterStateReplica replica = new ClusterStateReplica(
                 store, start, Thread.ofPlatform().name("cluster-state").daemon().factory());
-        // Before the table, by whose revision is told that a node gets nothing new.
+        // Update the TCP listeners first: callers infer from the table revision that a node gets no new traffic.
         replica.onChange(tcp);
-        replica.onChange(updates);
-        replica.onChange(keeper::keep);
+        replica.onChange(updater);
+        replica.onChange(snapshotWriter::submit);
         return replica;
     }
 
     @Bean
-    TableUpdates tableUpdates(
-            CurrentTable table,
-            Ejections ejections,
-            NodeRecords nodes,
-            ClusterForwardings forwardings,
+    RoutingTableUpdater routingTableUpdater(
+            RoutingTableHolder table,
+            OutlierDetector outlierDetector,
+            NodeStatsRegistry nodes,
+            ClusterForwardingRegistry registry,
             GatewayMeters meters,
             HintSender hints,
             RoleSettings role) {
-        return new TableUpdates(role::routed, table, ejections, nodes, forwardings, meters, hints);
+        return new RoutingTableUpdater(role::routingState, table, outlierDetector, nodes, registry, meters, hints);
     }
 
     @Bean
-    TryOutcomes tryOutcomes(
-            CurrentTable table,
-            Ejections ejections,
+    AttemptRecorder attemptRecorder(
+            RoutingTableHolder table,
+            OutlierDetector outlierDetector,
             HintSender hints,
             GatewayMeters meters,
             InstantSource clock,
             NanoClock nanoClock) {
-        return new TryOutcomes(table, ejections, hints, meters, clock, nanoClock);
+        return new AttemptRecorder(table, outlierDetector, hints, meters, clock, nanoClock);
     }
 
-    /** In the readiness group: a gateway without a table would only answer that there is no route. */
+    /** Part of the readiness group, because a gateway without a routing table cannot route any request. */
     @Bean
-    HealthIndicator routingTable(CurrentTable table, ClusterStateReplica replica) {
-        return () -> replica.inContact() || !table.get().revision().equals(Revision.NONE)
+    HealthIndicator routingTable(RoutingTableHolder table, ClusterStateReplica replica) {
+        return () -> replica.isConnected() || !table.get().revision().equals(Revision.NONE)
                 ? Health.up().build()
                 : Health.outOfService()
-                        .withDetail("reason", "neither the store nor a snapshot has given a routing table yet")
+                        .withDetail("reason", "no routing table has been loaded from the store or a snapshot yet")
                         .build();
     }
 }

@@ -3,9 +3,9 @@ package dev.holdfast.gateway;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The process, started.
+ * The application contexts of a started gateway.
  *
- * @param shared the context that both planes are children of
+ * @param shared the parent context of both planes
  */
 record RunningGateway(
         ConfigurableApplicationContext shared,
@@ -25,7 +25,7 @@ record RunningGateway(
         return plane.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
     }
 
-    /** Closes the data plane, after its requests have ended, then the control plane, then what they share. */
+    /** Closes the data plane after its requests have completed, then the control plane, then the shared context. */
     @Override
     public void close() {
         shared.close();

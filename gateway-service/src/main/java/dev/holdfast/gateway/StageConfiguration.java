@@ -4,8 +4,8 @@ import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.cache.CacheLimits;
 import dev.holdfast.gateway.cache.ResponseCache;
 import dev.holdfast.gateway.fault.FaultInjection;
-import dev.holdfast.gateway.mirror.Mirror;
-import dev.holdfast.gateway.routing.CurrentTable;
+import dev.holdfast.gateway.mirror.MirrorStage;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,8 +19,8 @@ import org.springframework.core.annotation.Order;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * What requests pass on their way to the nodes, in this order. Faults come after the cache, which helps against them as
- * against real ones, and copies are made of what the nodes get.
+ * Configures the request processing stages, in order. Fault injection follows the cache, so that the cache masks
+ * injected faults as it does real ones. Mirroring is last, so that it copies what the nodes receive.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(CacheLimits.class)
@@ -36,7 +36,7 @@ public class StageConfiguration {
             GatewayMeters meters,
             MeterRegistry registry,
             ClusterStateReplica replica) {
-        return following(
+        return subscribe(
                 replica,
                 new ResponseCache(
                         limits,
@@ -46,7 +46,7 @@ public class StageConfiguration {
                         registry));
     }
 
-    /** A global gateway hears of no fault: regional ones make it, and once is enough. */
+    /** A global gateway injects no faults, because the regional gateways already do. */
     @Bean
     @Order(2)
     FaultInjection faultInjection(
@@ -57,27 +57,27 @@ public class StageConfiguration {
             RoleSettings role) {
         FaultInjection faults = new FaultInjection(
                 new FaultInjection.Clocks(clock, nanoClock, Schedulers.parallel()),
-                StageConfiguration::percentile,
+                StageConfiguration::randomPercentile,
                 registry);
-        return role.isGlobal() ? faults : following(replica, faults);
+        return role.isGlobal() ? faults : subscribe(replica, faults);
     }
 
     @Bean
     @Order(3)
-    Mirror mirror(CurrentTable table, MeterRegistry registry) {
-        return new Mirror(table, StageConfiguration::percentile, Schedulers.parallel(), registry);
+    MirrorStage mirror(RoutingTableHolder table, MeterRegistry registry) {
+        return new MirrorStage(table, StageConfiguration::randomPercentile, Schedulers.parallel(), registry);
     }
 
-    private static int percentile() {
+    private static int randomPercentile() {
         return ThreadLocalRandom.current().nextInt(100);
     }
 
-    /** Locked, so that a newer state that comes meanwhile is not replaced by the present one. */
-    private static <F extends Consumer<ClusterState>> F following(ClusterStateReplica replica, F follower) {
-        replica.onChange(follower);
-        synchronized (follower) {
-            follower.accept(replica.state());
+    /** Holds the lock so that the initial state cannot overwrite a newer state that arrives concurrently. */
+    private static <F extends Consumer<ClusterState>> F subscribe(ClusterStateReplica replica, F listener) {
+        replica.onChange(listener);
+        synchronized (listener) {
+            listener.accept(replica.state());
         }
-        return follower;
+        return listener;
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.hints.HintSender;
-import dev.holdfast.gateway.tcp.TcpPlane;
+import dev.holdfast.gateway.tcp.TcpProxy;
 import dev.holdfast.gateway.tcp.TcpSettings;
-import dev.holdfast.gateway.tcp.route.ListenerPlan.Unserved;
+import dev.holdfast.gateway.tcp.route.ListenerPlan.UnservedListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Set;
@@ -17,36 +17,36 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/** The TCP listeners. They are open before the planes of HTTP are, and follow the same state. */
+/** Configures the TCP listeners. They open before the HTTP ports and use the same cluster state. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TcpSettings.class)
 class TcpConfiguration {
 
     @Bean
-    TcpPlane tcpPlane(
+    TcpProxy tcpPlane(
             TcpSettings settings,
             GatewaySettings gateway,
             MeterRegistry meters,
             HintSender hints,
             NanoClock nanoClock) {
-        return new TcpPlane(
+        return new TcpProxy(
                 settings,
                 Set.copyOf(List.of(gateway.dataPort(), gateway.controlPort())),
-                new TcpPlane.Surroundings(meters, node -> hints.failed(node, "refused"), nanoClock));
+                new TcpProxy.Dependencies(meters, node -> hints.reportFailure(node, "refused"), nanoClock));
     }
 
-    /** New connections go to other gateways while this one lets its requests end. */
+    /** Stops accepting first, so that new connections go to other gateways while this one drains. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
-    ApplicationListener<ContextClosedEvent> tcpAcceptingEnds(TcpPlane tcp) {
+    ApplicationListener<ContextClosedEvent> stopTcpAcceptingOnClose(TcpProxy tcp) {
         return event -> tcp.stopAccepting();
     }
 
-    /** Not in the readiness group: one port that is taken must not keep users from all the others. */
+    /** Not part of the readiness group, because one port conflict must not make all other ports unavailable. */
     @Bean
-    HealthIndicator tcpListeners(TcpPlane tcp) {
+    HealthIndicator tcpListeners(TcpProxy tcp) {
         return () -> {
-            List<Unserved> unserved = tcp.unserved();
+            List<UnservedListener> unserved = tcp.unserved();
             return unserved.isEmpty()
                     ? Health.up().build()
                     : Health.outOfService()
@@ -59,7 +59,7 @@ class TcpConfiguration {
         };
     }
 
-    private static String description(Unserved unserved) {
+    private static String description(UnservedListener unserved) {
         return unserved.listener() + ", port " + unserved.port() + ": " + unserved.reason();
     }
 }

@@ -1,4 +1,4 @@
-/** The gateway-service: data plane and front door. */
+/** The gateway service: the data plane and the control API proxy. */
 @NullMarked
 package dev.holdfast.gateway;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests of one user go to one node. */
+/** Tests that consistent hashing routes the requests of one client to one node. */
 class AffinityIT {
 
     private final List<TestNode> nodes =
@@ -22,8 +22,8 @@ class AffinityIT {
     private TestGateway gateway;
 
     @BeforeEach
-    void start(@TempDir Path folder) {
-        gateway = TestGateway.start(folder);
+    void start(@TempDir Path directory) {
+        gateway = TestGateway.start(directory);
     }
 
     @AfterEach
@@ -33,29 +33,30 @@ class AffinityIT {
     }
 
     @Test
-    void byAHeader() {
+    void hashesByHeader() {
         gateway.declare(
-                Settings.withAffinity(Optional.of(new HashKey(Optional.of("X-User"), Optional.empty()))), nodes);
+                TestSettings.withAffinity(Optional.of(new HashKey(Optional.of("X-User"), Optional.empty()))), nodes);
         Set<String> all = new TreeSet<>();
         for (int user = 0; user < 20; user++) {
-            Set<String> its = servedBy("X-User", "user-" + user);
-            assertThat(its).hasSize(1);
-            all.addAll(its);
+            Set<String> userNodes = servedBy("X-User", "user-" + user);
+            assertThat(userNodes).hasSize(1);
+            all.addAll(userNodes);
         }
         assertThat(all).hasSize(3);
     }
 
     @Test
-    void byACookieAndElsewhereWhenItsNodeIsGone() {
-        gateway.declare(Settings.withAffinity(Optional.of(new HashKey(Optional.empty(), Optional.of("cart")))), nodes);
+    void hashesByCookieAndFailsOverWhenNodeIsDown() {
+        gateway.declare(
+                TestSettings.withAffinity(Optional.of(new HashKey(Optional.empty(), Optional.of("cart")))), nodes);
         String node = servedBy("Cookie", "theme=dark; cart=17").iterator().next();
         nodes.stream().filter(one -> one.name().equals(node)).forEach(TestNode::kill);
         assertThat(servedBy("Cookie", "theme=light; cart=17")).hasSize(1).doesNotContain(node);
     }
 
     @Test
-    void byTheClientsAddressWhereNothingElseIsThere() {
-        gateway.declare(Settings.withAffinity(Optional.empty()), nodes);
+    void hashesByClientAddressByDefault() {
+        gateway.declare(TestSettings.withAffinity(Optional.empty()), nodes);
         assertThat(servedBy("X-Other", "1")).isEqualTo(servedBy("X-Other", "2")).hasSize(1);
     }
 

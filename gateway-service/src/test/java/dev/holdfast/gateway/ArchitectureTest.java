@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.testing.HouseRules;
+import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.gateway", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -38,31 +38,31 @@ class ArchitectureTest {
             .or()
             .haveSimpleName("LeastRequest")
             .or()
-            .haveSimpleName("NearZone")
+            .haveSimpleName("ZoneAwareRouting")
             .or()
             .haveSimpleName("SlowStart")
             .or()
-            .haveSimpleName("Tiers")
+            .haveSimpleName("TierSelector")
             .or()
             .haveSimpleName("RegionOrder")
             .or()
             .haveSimpleName("RegionRanking")
             .or()
-            .haveSimpleName("QueueLimit")
+            .haveSimpleName("AdaptiveConcurrencyLimit")
             .or()
-            .haveSimpleName("Room")
+            .haveSimpleName("NodeConcurrencyLimit")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "org.jspecify..", "dev.holdfast.model..", "dev.holdfast.gateway..");
 
     @ArchTest
-    static final ArchRule tcpRoutesArePure = HouseRules.decidesWithoutDoing("dev.holdfast.gateway.tcp.route");
+    static final ArchRule tcpRoutesArePure = ArchitectureRules.hasNoSideEffects("dev.holdfast.gateway.tcp.route");
 
     @ArchTest
-    static final ArchRule timeAndChanceComeFromOutside = HouseRules.TIME_CHANCE_AND_IDS_COME_FROM_OUTSIDE;
+    static final ArchRule timeAndRandomnessAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 
     @ArchTest
-    static final ArchRule theDataPlaneKnowsNothingOfTheControlPlane = noClasses()
+    static final ArchRule dataPlaneDoesNotDependOnControlPlane = noClasses()
             .that()
             .resideInAnyPackage(
                     "dev.holdfast.gateway.activity",
@@ -84,5 +84,5 @@ class ArchitectureTest {
             .resideInAPackage("dev.holdfast.gateway.control..");
 
     @ArchTest
-    static final ArchRule noServiceKnowsAnother = HouseRules.importsNoOtherServiceThan("gateway");
+    static final ArchRule doesNotDependOnOtherServices = ArchitectureRules.importsNoOtherServiceThan("gateway");
 }

@@ -28,22 +28,22 @@ import reactor.core.publisher.Sinks;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
-/** Answers that nodes allow to be kept, as users get them. Nothing here waits for an answer to age: it is made with no time left. */
+/** Tests the response cache from the client's side. No test waits for expiry; responses are created already stale. */
 class CacheIT {
 
-    private static final String AT_ONCE_OLD = "public, max-age=0";
+    private static final String IMMEDIATELY_STALE = "public, max-age=0";
 
     private static final AtomicInteger PAGES = new AtomicInteger();
     private static TestGateway gateway;
 
     private final String page = "/page-" + PAGES.incrementAndGet();
     private final List<TestNode> nodes = List.of(new TestNode("a" + PAGES.get()), new TestNode("b" + PAGES.get()));
-    private final AtomicInteger answers = new AtomicInteger();
+    private final AtomicInteger responses = new AtomicInteger();
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
-        gateway = TestGateway.start(folder, "--holdfast.gateway.cache.largest-answer=1KB");
-        gateway.declare(Settings.fast(), List.of());
+    static void start(@TempDir Path directory) {
+        gateway = TestGateway.start(directory, "--holdfast.gateway.cache.max-entry-size=1KB");
+        gateway.declare(TestSettings.fast(), List.of());
     }
 
     @AfterAll
@@ -53,8 +53,8 @@ class CacheIT {
 
     @BeforeEach
     void declare() {
-        // Each request reaches one node, however busy the machine is.
-        gateway.redeclare(Settings.cached(Settings.patient(false), CacheSettings.DEFAULT));
+        // Disable hedging, so that each request reaches one node even on a busy machine.
+        gateway.redeclare(TestSettings.withCache(TestSettings.withLongTimeouts(false), CacheSettings.DEFAULT));
         nodes.forEach(node -> gateway.addNode(node, "a"));
     }
 
@@ -64,19 +64,19 @@ class CacheIT {
         nodes.forEach(TestNode::close);
     }
 
-    /** Every answer is another one: its body is how many there have been. */
-    private void answerWith(String control, String... more) {
-        behave((request, response) -> {
-            for (int i = 0; i < more.length; i += 2) {
-                response.header(more[i], more[i + 1]);
+    /** Makes every response unique: its body contains a sequence number. */
+    private void respondWith(String control, String... extraHeaders) {
+        setBehavior((request, response) -> {
+            for (int i = 0; i < extraHeaders.length; i += 2) {
+                response.header(extraHeaders[i], extraHeaders[i + 1]);
             }
             return response.header("Cache-Control", control)
-                    .sendString(Mono.fromSupplier(() -> "answer " + answers.incrementAndGet()));
+                    .sendString(Mono.fromSupplier(() -> "response " + responses.incrementAndGet()));
         });
     }
 
-    private void behave(TestNode.Behaviour behaviour) {
-        nodes.forEach(node -> node.behave(behaviour));
+    private void setBehavior(TestNode.Behavior behavior) {
+        nodes.forEach(node -> node.setBehavior(behavior));
     }
 
     private HttpRequest.Builder request(String... headers) {
@@ -89,84 +89,84 @@ class CacheIT {
     }
 
     @Test
-    void aFreshAnswerIsGivenWithoutAskingANode() {
-        answerWith("max-age=60", "X-Kept", "yes");
+    void servesFreshResponseWithoutContactingNode() {
+        respondWith("max-age=60", "X-Stored", "yes");
         HttpResponse<String> first = gateway.get(page);
-        assertThat(first.body()).isEqualTo("answer 1");
+        assertThat(first.body()).isEqualTo("response 1");
         assertThat(cacheStatus(first)).isEqualTo("holdfast; fwd=uri-miss; stored");
         HttpResponse<String> second = gateway.get(page);
-        assertThat(second.body()).isEqualTo("answer 1");
-        assertThat(second.headers().firstValue("X-Kept")).contains("yes");
+        assertThat(second.body()).isEqualTo("response 1");
+        assertThat(second.headers().firstValue("X-Stored")).contains("yes");
         assertThat(second.headers().firstValue("Age")).isPresent();
         assertThat(cacheStatus(second)).startsWith("holdfast; hit; ttl=");
-        assertThat(gateway.get(page + "?other").body()).isEqualTo("answer 2");
+        assertThat(gateway.get(page + "?other").body()).isEqualTo("response 2");
         HttpResponse<String> head = gateway.send(request().HEAD());
-        assertThat(head.headers().firstValue("Content-Length")).contains("8");
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(2);
+        assertThat(head.headers().firstValue("Content-Length")).contains("10");
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(2);
     }
 
-    /** Nodes don't hear it, so their answers are the same. */
+    /** Nodes do not receive these headers, so their responses are the same. */
     @Test
-    void whatAUserSaysLikeAProxyMakesNoOtherPage() {
-        answerWith("max-age=60");
+    void untrustedForwardedHeadersDoNotChangeCacheKey() {
+        respondWith("max-age=60");
         gateway.send(request("X-Forwarded-Proto", "https", "X-Forwarded-Host", "elsewhere"));
-        assertThat(gateway.get(page).body()).isEqualTo("answer 1");
+        assertThat(gateway.get(page).body()).isEqualTo("response 1");
     }
 
     @Test
-    void aClusterThatDoesNotDeclareItGetsEveryRequest() {
-        gateway.redeclare(Settings.patient(false));
-        answerWith("max-age=60");
+    void forwardsEveryRequestWhenCacheIsDisabled() {
+        gateway.redeclare(TestSettings.withLongTimeouts(false));
+        respondWith("max-age=60");
         gateway.get(page);
         HttpResponse<String> second = gateway.get(page);
-        assertThat(second.body()).isEqualTo("answer 2");
+        assertThat(second.body()).isEqualTo("response 2");
         assertThat(cacheStatus(second)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"'private, max-age=60', X-Any", "no-store, X-Any", "max-age=60, Set-Cookie"})
-    void whatIsForOneUserIsNotKept(String control, String header) {
-        answerWith(control, header, "a=b");
+    void doesNotCachePrivateResponses(String control, String header) {
+        respondWith(control, header, "a=b");
         gateway.get(page);
-        assertThat(gateway.get(page).body()).isEqualTo("answer 2");
+        assertThat(gateway.get(page).body()).isEqualTo("response 2");
     }
 
     @Test
-    void aLargeAnswerPassesWholeAndIsNotKept() {
+    void forwardsOversizedResponseWithoutCachingIt() {
         String large = "0123456789".repeat(200);
-        behave((request, response) ->
+        setBehavior((request, response) ->
                 response.header("Cache-Control", "max-age=60").sendString(Flux.just(large, large)));
         assertThat(gateway.get(page).body()).isEqualTo(large + large);
         assertThat(gateway.get(page).body()).isEqualTo(large + large);
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(2);
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(2);
     }
 
     @Test
-    void usersGetTheAnswerThatIsForThem() {
-        answerWith("max-age=60", "Vary", "Accept-Language");
-        assertThat(gateway.send(request("Accept-Language", "de")).body()).isEqualTo("answer 1");
-        assertThat(gateway.send(request("Accept-Language", "en")).body()).isEqualTo("answer 2");
-        assertThat(gateway.send(request("Accept-Language", "de")).body()).isEqualTo("answer 1");
+    void servesVariantThatMatchesRequest() {
+        respondWith("max-age=60", "Vary", "Accept-Language");
+        assertThat(gateway.send(request("Accept-Language", "de")).body()).isEqualTo("response 1");
+        assertThat(gateway.send(request("Accept-Language", "en")).body()).isEqualTo("response 2");
+        assertThat(gateway.send(request("Accept-Language", "de")).body()).isEqualTo("response 1");
         assertThat(gateway.send(request("Accept-Language", "de", "Authorization", "Bearer a"))
                         .body())
-                .isEqualTo("answer 3");
-        assertThat(gateway.send(request("Accept-Language", "de")).body()).isEqualTo("answer 1");
+                .isEqualTo("response 3");
+        assertThat(gateway.send(request("Accept-Language", "de")).body()).isEqualTo("response 1");
     }
 
     @Test
-    void whoHasTheAnswerAlreadyIsToldThatItIsStillRight() {
-        answerWith("max-age=60", "ETag", "\"one\"");
+    void returns304ForMatchingEtag() {
+        respondWith("max-age=60", "ETag", "\"one\"");
         gateway.get(page);
         HttpResponse<String> same = gateway.send(request("If-None-Match", "W/\"one\""));
         assertThat(same.statusCode()).isEqualTo(304);
         assertThat(same.headers().firstValue("ETag")).contains("\"one\"");
-        assertThat(gateway.send(request("If-None-Match", "\"other\"")).body()).isEqualTo("answer 1");
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(1);
+        assertThat(gateway.send(request("If-None-Match", "\"other\"")).body()).isEqualTo("response 1");
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(1);
     }
 
     @Test
-    void anOldAnswerIsGivenOnceANodeHasFoundItStillRight() {
-        behave((request, response) -> {
+    void servesStaleResponseAfterRevalidation() {
+        setBehavior((request, response) -> {
             response.header("Cache-Control", "no-cache").header("ETag", "\"one\"");
             return "\"one\"".equals(request.requestHeaders().get("If-None-Match"))
                     ? response.status(304).send()
@@ -179,40 +179,40 @@ class CacheIT {
         assertThat(cacheStatus(second)).startsWith("holdfast; fwd=stale; fwd-status=304");
         assertThat(gateway.send(request("If-None-Match", "\"one\"")).statusCode())
                 .isEqualTo(304);
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(3);
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(3);
     }
 
     @Test
-    void aDeadClusterStillAnswersWhatItCan() {
-        answerWith(AT_ONCE_OLD);
+    void servesStaleResponseWhenClusterIsDown() {
+        respondWith(IMMEDIATELY_STALE);
         gateway.get(page);
-        behave(TestNode.status(503));
-        assertThat(gateway.get(page).body()).isEqualTo("answer 1");
+        setBehavior(TestNode.status(503));
+        assertThat(gateway.get(page).body()).isEqualTo("response 1");
         nodes.forEach(TestNode::kill);
         HttpResponse<String> stale = gateway.get(page);
-        assertThat(stale.body()).isEqualTo("answer 1");
-        assertThat(stale.headers().firstValue("Cache-Control")).contains(AT_ONCE_OLD);
-        assertThat(gateway.get("/never-asked-for").statusCode()).isEqualTo(502);
+        assertThat(stale.body()).isEqualTo("response 1");
+        assertThat(stale.headers().firstValue("Cache-Control")).contains(IMMEDIATELY_STALE);
+        assertThat(gateway.get("/never-requested").statusCode()).isEqualTo(502);
         nodes.forEach(TestNode::restart);
-        answerWith("max-age=60");
-        await().untilAsserted(() -> assertThat(gateway.get(page).body()).isEqualTo("answer 2"));
+        respondWith("max-age=60");
+        await().untilAsserted(() -> assertThat(gateway.get(page).body()).isEqualTo("response 2"));
     }
 
     @Test
-    void whatMustBeAskedForIsNotGivenByADeadCluster() {
-        answerWith("max-age=0, must-revalidate", "ETag", "\"one\"");
+    void honorsMustRevalidateWhenClusterIsDown() {
+        respondWith("max-age=0, must-revalidate", "ETag", "\"one\"");
         gateway.get(page);
         nodes.forEach(TestNode::kill);
         assertThat(gateway.get(page).statusCode()).isEqualTo(502);
     }
 
     @Test
-    void anOldAnswerIsGivenForOneThatTakesTooLongWhichIsStillKeptWhenItComes() {
-        gateway.redeclare(Settings.cached(Settings.fast(), CacheSettings.DEFAULT));
-        answerWith(AT_ONCE_OLD);
+    void servesStaleResponseOnTimeoutAndCachesLateResponse() {
+        gateway.redeclare(TestSettings.withCache(TestSettings.fast(), CacheSettings.DEFAULT));
+        respondWith(IMMEDIATELY_STALE);
         String old = gateway.get(page).body();
         Sinks.Empty<Void> released = Sinks.empty();
-        behave((request, response) -> response.header("Cache-Control", "max-age=60")
+        setBehavior((request, response) -> response.header("Cache-Control", "max-age=60")
                 .sendString(released.asMono().thenReturn("the late one")));
         assertThat(gateway.get(page).body()).isEqualTo(old);
         assertThat(released.tryEmitEmpty().isSuccess()).isTrue();
@@ -220,103 +220,103 @@ class CacheIT {
     }
 
     @Test
-    void anOldAnswerIsGivenAtOnceWhileANewOneIsAskedFor() {
-        answerWith("max-age=0, stale-while-revalidate=60");
+    void servesStaleResponseWhileRevalidating() {
+        respondWith("max-age=0, stale-while-revalidate=60");
         gateway.get(page);
         Sinks.Empty<Void> released = Sinks.empty();
-        behave((request, response) -> response.header("Cache-Control", "max-age=60")
+        setBehavior((request, response) -> response.header("Cache-Control", "max-age=60")
                 .sendString(released.asMono().thenReturn("the new one")));
         for (int i = 0; i < 3; i++) {
-            assertThat(gateway.get(page).body()).isEqualTo("answer 1");
+            assertThat(gateway.get(page).body()).isEqualTo("response 1");
         }
-        await().until(() -> TestNode.arrivals(nodes) > 1);
+        await().until(() -> TestNode.requestCount(nodes) > 1);
         assertThat(released.tryEmitEmpty().isSuccess()).isTrue();
         await().untilAsserted(() -> assertThat(gateway.get(page).body()).isEqualTo("the new one"));
         await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
     }
 
-    private List<CompletableFuture<HttpResponse<String>>> askAtOnce(int users) {
-        return IntStream.range(0, users)
+    private List<CompletableFuture<HttpResponse<String>>> sendConcurrently(int clients) {
+        return IntStream.range(0, clients)
                 .mapToObj(i -> gateway.client().sendAsync(request().build(), HttpResponse.BodyHandlers.ofString()))
                 .toList();
     }
 
     @Test
-    void manyWhoWantTheSamePageCostOneRequest() {
+    void coalescesConcurrentMisses() {
         Sinks.Empty<Void> released = Sinks.empty();
-        behave((request, response) -> response.header("Cache-Control", "max-age=60")
+        setBehavior((request, response) -> response.header("Cache-Control", "max-age=60")
                 .sendString(released.asMono().thenReturn("the page")));
-        List<CompletableFuture<HttpResponse<String>>> users = askAtOnce(20);
-        await().until(() -> TestNode.arrivals(nodes) > 0);
+        List<CompletableFuture<HttpResponse<String>>> clients = sendConcurrently(20);
+        await().until(() -> TestNode.requestCount(nodes) > 0);
         assertThat(released.tryEmitEmpty().isSuccess()).isTrue();
-        users.forEach(user -> assertThat(user.join().body()).isEqualTo("the page"));
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(1);
+        clients.forEach(client -> assertThat(client.join().body()).isEqualTo("the page"));
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(1);
     }
 
-    /** The nodes answer only when both requests are there: if one waited for the other, neither would end. */
+    /** The nodes respond only after both requests have arrived, so coalescing them would deadlock. */
     @Test
-    void nobodyWaitsForAnAnswerThatIsKnownToBeForOneUserOnly() {
-        answerWith("private");
+    void doesNotCoalesceRequestsForUncacheableUri() {
+        respondWith("private");
         gateway.get(page);
-        Sinks.Empty<Void> bothAreThere = Sinks.empty();
-        AtomicInteger there = new AtomicInteger();
-        behave((request, response) -> {
-            if (there.incrementAndGet() == 2) {
-                bothAreThere.tryEmitEmpty();
+        Sinks.Empty<Void> bothArrived = Sinks.empty();
+        AtomicInteger arrived = new AtomicInteger();
+        setBehavior((request, response) -> {
+            if (arrived.incrementAndGet() == 2) {
+                bothArrived.tryEmitEmpty();
             }
             return response.header("Cache-Control", "private")
-                    .sendString(bothAreThere.asMono().thenReturn("yours"));
+                    .sendString(bothArrived.asMono().thenReturn("yours"));
         });
-        askAtOnce(2).forEach(user -> assertThat(user.join().body()).isEqualTo("yours"));
+        sendConcurrently(2).forEach(client -> assertThat(client.join().body()).isEqualTo("yours"));
     }
 
     @Test
-    void whatChangesAPageMakesTheCacheForgetIt() {
-        answerWith("max-age=60");
+    void successfulUnsafeRequestInvalidatesEntry() {
+        respondWith("max-age=60");
         gateway.get(page);
         assertThat(gateway.post(page, "new text").statusCode()).isEqualTo(200);
-        assertThat(gateway.get(page).body()).isEqualTo("answer 3");
-        behave(TestNode.status(400));
+        assertThat(gateway.get(page).body()).isEqualTo("response 3");
+        setBehavior(TestNode.status(400));
         gateway.post(page, "nonsense");
-        assertThat(gateway.get(page).body()).isEqualTo("answer 3");
+        assertThat(gateway.get(page).body()).isEqualTo("response 3");
     }
 
-    /** As when one user asks too often. */
+    /** For example, when a node rate-limits one client. */
     @Test
-    void whatOneUserIsRefusedOthersStillGet() {
-        answerWith("max-age=60");
+    void rejectionOfOneClientDoesNotInvalidateEntry() {
+        respondWith("max-age=60");
         gateway.get(page);
-        behave(TestNode.status(429));
+        setBehavior(TestNode.status(429));
         assertThat(gateway.send(request("Cache-Control", "no-cache")).statusCode())
                 .isEqualTo(429);
-        assertThat(gateway.get(page).body()).isEqualTo("answer 1");
+        assertThat(gateway.get(page).body()).isEqualTo("response 1");
     }
 
     @Test
-    void whenTheOneWhoAskedLeavesAnotherOneAsksForAll() {
-        behave(TestNode.hanging());
-        CompletableFuture<HttpResponse<String>> first = askAtOnce(1).getFirst();
-        await().until(() -> TestNode.arrivals(nodes) == 1);
-        List<CompletableFuture<HttpResponse<String>>> others = askAtOnce(5);
-        answerWith("max-age=60");
+    void waitingRequestTakesOverCanceledFetch() {
+        setBehavior(TestNode.hanging());
+        CompletableFuture<HttpResponse<String>> first = sendConcurrently(1).getFirst();
+        await().until(() -> TestNode.requestCount(nodes) == 1);
+        List<CompletableFuture<HttpResponse<String>>> others = sendConcurrently(5);
+        respondWith("max-age=60");
         first.cancel(true);
-        others.forEach(user -> assertThat(user.join().body()).isEqualTo("answer 1"));
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(2);
+        others.forEach(client -> assertThat(client.join().body()).isEqualTo("response 1"));
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(2);
     }
 
     @Test
-    void partsOfAnAnswerAreTheNodesMatter() {
-        answerWith("max-age=60");
+    void rangeRequestsBypassCache() {
+        respondWith("max-age=60");
         gateway.get(page);
         HttpResponse<String> part = gateway.send(request("Range", "bytes=0-1"));
-        assertThat(part.body()).isEqualTo("answer 2");
-        assertThat(gateway.get(page).body()).isEqualTo("answer 1");
+        assertThat(part.body()).isEqualTo("response 2");
+        assertThat(gateway.get(page).body()).isEqualTo("response 1");
     }
 
     @Test
-    void anAnswerPassesOnWhileItIsKept() throws IOException {
+    void streamsResponseWhileCachingIt() throws IOException {
         Sinks.Empty<Void> firstPartArrived = Sinks.empty();
-        behave((request, response) -> response.header("Cache-Control", "max-age=60")
+        setBehavior((request, response) -> response.header("Cache-Control", "max-age=60")
                 .sendString(
                         Flux.concat(
                                 Mono.just("begin "), firstPartArrived.asMono().thenReturn("end")),
@@ -330,18 +330,18 @@ class CacheIT {
             assertThat(new String(body.readAllBytes(), UTF_8)).isEqualTo("end");
         }
         assertThat(gateway.get(page).body()).isEqualTo("begin end");
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(1);
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(1);
     }
 
     @Test
-    void anAnswerThatBreaksOffIsNotKept() {
-        behave((HttpServerRequest request, HttpServerResponse response) ->
-                TestNode.breakingOff().apply(request, response.header("Cache-Control", "max-age=60")));
+    void doesNotCacheTruncatedResponse() {
+        setBehavior((HttpServerRequest request, HttpServerResponse response) ->
+                TestNode.truncating().apply(request, response.header("Cache-Control", "max-age=60")));
         gateway.client()
                 .sendAsync(request().build(), HttpResponse.BodyHandlers.ofString())
                 .exceptionally(broken -> null)
                 .join();
-        answerWith("max-age=60");
-        assertThat(gateway.get(page).body()).isEqualTo("answer 1");
+        respondWith("max-age=60");
+        assertThat(gateway.get(page).body()).isEqualTo("response 1");
     }
 }

@@ -33,7 +33,7 @@ class DataPlaneLimitsIT {
     private final List<TestNode> nodes = List.of(new TestNode("node-1"), new TestNode("node-2"));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @SuppressWarnings("NullAway.Init") // Each test starts it.
     private TestGateway gateway;
@@ -46,35 +46,35 @@ class DataPlaneLimitsIT {
 
     private void start(Duration requestTimeout, String... limits) {
         gateway = TestGateway.start(
-                folder,
+                directory,
                 List.of(limits).stream()
                         .map(limit -> "--holdfast.gateway.limits." + limit)
                         .toArray(String[]::new));
-        gateway.declare(Settings.withRequestTimeout(requestTimeout), nodes);
+        gateway.declare(TestSettings.withRequestTimeout(requestTimeout), nodes);
     }
 
-    private void expectNoBlame() {
+    private void assertNoNodeFailures() {
         assertThat(nodes).allSatisfy(node -> {
             NodeId id = new NodeId(node.name());
             assertThat(gateway.activity().lastFailure(id)).isEmpty();
-            assertThat(gateway.activity().of(id).ejectedUntil()).isEmpty();
+            assertThat(gateway.activity().nodeView(id).ejectedUntil()).isEmpty();
         });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "HEAD", "DELETE"})
-    void refusesABodyThatWouldHaveToBeHeldInMemory(String method) {
+    void rejectsBodyAboveBufferLimit(String method) {
         start(Duration.ofSeconds(2));
         HttpResponse<String> announced = gateway.send(HttpRequest.newBuilder(gateway.url("/"))
                 .method(method, BodyPublishers.ofByteArray(new byte[MEBIBYTE + 1])));
         assertThat(announced.statusCode()).isEqualTo(413);
-        assertThat(TestNode.arrivals(nodes)).isZero();
+        assertThat(TestNode.requestCount(nodes)).isZero();
 
         Flux<ByteBuffer> parts = Flux.range(0, 40).map(i -> ByteBuffer.allocate(MEBIBYTE / 32));
         HttpResponse<String> chunked = gateway.send(HttpRequest.newBuilder(gateway.url("/"))
                 .method(method, BodyPublishers.fromPublisher(JdkFlowAdapter.publisherToFlowPublisher(parts))));
         assertThat(chunked.statusCode()).isEqualTo(413);
-        expectNoBlame();
+        assertNoNodeFailures();
 
         HttpResponse<String> small = gateway.send(HttpRequest.newBuilder(gateway.url("/"))
                 .method(method, BodyPublishers.ofByteArray(new byte[MEBIBYTE])));
@@ -82,63 +82,63 @@ class DataPlaneLimitsIT {
     }
 
     @Test
-    void refusesALargerBodyThanTheGatewayOrTheClusterTakes() {
+    void rejectsBodyAboveGatewayOrClusterLimit() {
         start(Duration.ofSeconds(2), "body=1MB");
-        nodes.forEach(node -> node.behave(
+        nodes.forEach(node -> node.setBehavior(
                 (request, response) -> request.receive().then(response.send().then())));
-        assertThat(posted(MEBIBYTE)).isEqualTo(200);
-        assertThat(posted(MEBIBYTE + 1)).isEqualTo(413);
-        assertThat(postedInParts(MEBIBYTE + 1)).isEqualTo(413);
+        assertThat(post(MEBIBYTE)).isEqualTo(200);
+        assertThat(post(MEBIBYTE + 1)).isEqualTo(413);
+        assertThat(postChunked(MEBIBYTE + 1)).isEqualTo(413);
 
         Limits larger =
                 new Limits(Optional.empty(), Optional.empty(), false, Optional.of(2L * MEBIBYTE), Optional.empty());
-        gateway.redeclare(Settings.limited(larger));
-        assertThat(posted(2 * MEBIBYTE)).isEqualTo(200);
-        assertThat(postedInParts(2 * MEBIBYTE + 1)).isEqualTo(413);
-        expectNoBlame();
+        gateway.redeclare(TestSettings.withLimits(larger));
+        assertThat(post(2 * MEBIBYTE)).isEqualTo(200);
+        assertThat(postChunked(2 * MEBIBYTE + 1)).isEqualTo(413);
+        assertNoNodeFailures();
     }
 
-    private int posted(int bytes) {
+    private int post(int bytes) {
         return gateway.send(HttpRequest.newBuilder(gateway.url("/")).POST(BodyPublishers.ofByteArray(new byte[bytes])))
                 .statusCode();
     }
 
-    private int postedInParts(int bytes) {
+    private int postChunked(int bytes) {
         Flux<ByteBuffer> parts = Flux.just(ByteBuffer.allocate(bytes / 2), ByteBuffer.allocate(bytes - bytes / 2));
         return gateway.send(HttpRequest.newBuilder(gateway.url("/"))
                         .POST(BodyPublishers.fromPublisher(JdkFlowAdapter.publisherToFlowPublisher(parts))))
                 .statusCode();
     }
 
-    /** What it sends next would be taken for that body. */
+    /** Otherwise the client's next request would be read as the body. */
     @Test
-    void closesTheConnectionOfAClientThatHasAskedInVainWhetherToSendItsBody() {
+    void closesConnectionAfterRejectingExpectContinue() {
         start(Duration.ofSeconds(2), "body=1MB");
-        try (RawClient asking = new RawClient(gateway)) {
-            asking.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 2000000\r\nExpect: 100-continue\r\n\r\n");
-            assertThat(asking.received()).startsWith("HTTP/1.1 413 ");
+        try (RawClient client = new RawClient(gateway)) {
+            client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 2000000\r\nExpect: 100-continue\r\n\r\n");
+            assertThat(client.readAll()).startsWith("HTTP/1.1 413 ");
         }
     }
 
     @Test
-    void doesNotBlameNodesForAClientThatFallsSilent() {
-        start(Duration.ofSeconds(2), "body-idle=200ms");
-        nodes.forEach(node -> node.behave((request, response) ->
+    void clientTimeoutIsNotNodeFailure() {
+        start(Duration.ofSeconds(2), "body-idle-timeout=200ms");
+        nodes.forEach(node -> node.setBehavior((request, response) ->
                 request.receive().then(response.sendString(Mono.just("whole")).then())));
         for (int i = 0; i < 10; i++) {
             try (RawClient client = new RawClient(gateway)) {
                 client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 100\r\n\r\nsome");
-                assertThat(client.received()).startsWith("HTTP/1.1 408 ").contains("request-timeout");
+                assertThat(client.readAll()).startsWith("HTTP/1.1 408 ").contains("request-timeout");
             }
         }
-        expectNoBlame();
+        assertNoNodeFailures();
         await().until(() -> gateway.outstanding(nodes) == 0);
     }
 
     @Test
-    void takesAnUploadThatLastsLongerThanAnAnswerMay() {
-        start(Duration.ofMillis(500), "body-idle=5s");
-        nodes.forEach(node -> node.behave(
+    void allowsUploadLongerThanRequestTimeout() {
+        start(Duration.ofMillis(500), "body-idle-timeout=5s");
+        nodes.forEach(node -> node.setBehavior(
                 (request, response) -> response.send(request.receive().retain())));
         Flux<ByteBuffer> parts =
                 Flux.interval(Duration.ofMillis(100)).take(12).map(i -> ByteBuffer.wrap(new byte[] {'x'}));
@@ -147,7 +147,7 @@ class DataPlaneLimitsIT {
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.body()).isEqualTo("x".repeat(12));
 
-        nodes.forEach(node -> node.behave((request, response2) ->
+        nodes.forEach(node -> node.setBehavior((request, response2) ->
                 request.receive().then(response2.sendString(Mono.just("late")).then())));
         Flux<ByteBuffer> again =
                 Flux.interval(Duration.ofMillis(100)).take(12).map(i -> ByteBuffer.wrap(new byte[] {'x'}));
@@ -155,13 +155,13 @@ class DataPlaneLimitsIT {
                                 .POST(BodyPublishers.fromPublisher(JdkFlowAdapter.publisherToFlowPublisher(again), 12)))
                         .body())
                 .isEqualTo("late");
-        expectNoBlame();
+        assertNoNodeFailures();
     }
 
     @Test
-    void blamesANodeThatTakesNothingOfABody() {
-        start(Duration.ofMillis(500), "body-idle=5s");
-        nodes.forEach(node -> node.behave(TestNode.hanging()));
+    void recordsFailureOfNodeThatDoesNotReadBody() {
+        start(Duration.ofMillis(500), "body-idle-timeout=5s");
+        nodes.forEach(node -> node.setBehavior(TestNode.hanging()));
         HttpResponse<String> response = gateway.send(
                 HttpRequest.newBuilder(gateway.url("/")).POST(BodyPublishers.ofByteArray(new byte[48 * MEBIBYTE])));
         assertThat(response.statusCode()).isEqualTo(504);
@@ -174,22 +174,22 @@ class DataPlaneLimitsIT {
     }
 
     @Test
-    void closesConnectionsThatNoRequestComesOn() {
-        start(Duration.ofSeconds(2), "client-idle=400ms");
+    void closesIdleClientConnections() {
+        start(Duration.ofSeconds(2), "client-idle-timeout=400ms");
         try (RawClient silent = new RawClient(gateway);
                 RawClient slow = new RawClient(gateway);
-                RawClient kept = new RawClient(gateway)) {
-            kept.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n");
+                RawClient keepAlive = new RawClient(gateway)) {
+            keepAlive.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n");
             slow.send("GET / HTTP/1.1\r\nHost");
-            assertThat(silent.received()).isEmpty();
-            assertThat(slow.received()).isEmpty();
-            assertThat(kept.received()).startsWith("HTTP/1.1 200 ");
+            assertThat(silent.readAll()).isEmpty();
+            assertThat(slow.readAll()).isEmpty();
+            assertThat(keepAlive.readAll()).startsWith("HTTP/1.1 200 ");
         }
     }
 
     @Test
-    void closesAConnectionWhoseRequestComesByteAfterByte() {
-        start(Duration.ofSeconds(2), "client-idle=400ms");
+    void closesConnectionThatTricklesHeaders() {
+        start(Duration.ofSeconds(2), "client-idle-timeout=400ms");
         try (RawClient slow = new RawClient(gateway)) {
             slow.send("GET / HTTP/1.1\r\nx-slow: ");
             await().atMost(Duration.ofSeconds(10))
@@ -200,55 +200,55 @@ class DataPlaneLimitsIT {
     }
 
     @Test
-    void breaksAnAnswerOffThatStandsStill() {
-        start(Duration.ofSeconds(2), "answer-idle=400ms");
-        nodes.forEach(node -> node.behave(
+    void abortsResponseAfterGatewayStreamIdleTimeout() {
+        start(Duration.ofSeconds(2), "stream-idle-timeout=400ms");
+        nodes.forEach(node -> node.setBehavior(
                 (request, response) -> response.sendString(Flux.concat(Mono.just("first"), Mono.<String>never()))));
         assertThatThrownBy(() -> gateway.get("/")).hasRootCauseInstanceOf(IOException.class);
         await().until(() -> gateway.outstanding(nodes) == 0);
-        expectNoBlame();
+        assertNoNodeFailures();
     }
 
     @Test
-    void breaksAnAnswerOffWhenItsNodeIsSilentForLongerThanItsClusterAllows() {
+    void abortsResponseAfterClusterStreamIdleTimeout() {
         start(Duration.ofSeconds(2));
-        gateway.redeclare(Settings.limited(new Limits(
+        gateway.redeclare(TestSettings.withLimits(new Limits(
                 Optional.empty(), Optional.empty(), false, Optional.empty(), Optional.of(Duration.ofMillis(400)))));
-        nodes.forEach(node -> node.behave(
+        nodes.forEach(node -> node.setBehavior(
                 (request, response) -> response.sendString(Flux.concat(Mono.just("first"), Mono.<String>never()))));
         assertThatThrownBy(() -> gateway.get("/")).hasRootCauseInstanceOf(IOException.class);
-        nodes.forEach(node -> node.behave((request, response) ->
+        nodes.forEach(node -> node.setBehavior((request, response) ->
                 response.header("content-length", "5").sendHeaders().then(Mono.never())));
         // The headers have already been forwarded.
         assertThatThrownBy(() -> gateway.get("/")).hasRootCauseInstanceOf(IOException.class);
         await().until(() -> gateway.outstanding(nodes) == 0);
-        expectNoBlame();
+        assertNoNodeFailures();
     }
 
     @Test
-    void waitsLongerForAnAnswerToBeginThanItMayStandStill() {
-        start(Duration.ofSeconds(5), "answer-idle=200ms");
-        nodes.forEach(node -> node.behave((request, response) -> Mono.delay(Duration.ofSeconds(1))
+    void streamIdleTimeoutDoesNotApplyBeforeResponseStarts() {
+        start(Duration.ofSeconds(5), "stream-idle-timeout=200ms");
+        nodes.forEach(node -> node.setBehavior((request, response) -> Mono.delay(Duration.ofSeconds(1))
                 .then(response.sendString(Mono.just("slow")).then())));
         assertThat(gateway.post("/", "").body()).isEqualTo("slow");
     }
 
     @Test
-    void passesOnWhatBrowsersSendAsItIs() {
+    void forwardsUnencodedCharactersSentByBrowsers() {
         start(Duration.ofSeconds(2));
         try (RawClient browser = new RawClient(gateway)) {
             browser.send("GET /a|b?q={x}^2&off=100%&\u00c3\u00bc HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n");
-            assertThat(browser.received()).startsWith("HTTP/1.1 200 ").endsWith(" GET /a%7Cb?q={x}^2&off=100%&%C3%BC");
+            assertThat(browser.readAll()).startsWith("HTTP/1.1 200 ").endsWith(" GET /a%7Cb?q={x}^2&off=100%&%C3%BC");
         }
     }
 
     @Test
-    void takesLongUrlsAndLargeHeadersBothWays() {
+    void acceptsLongUrlsAndLargeHeadersInBothDirections() {
         start(Duration.ofSeconds(2));
         String query = "q".repeat(15_000);
         assertThat(gateway.get("/?" + query).body()).endsWith(query);
 
-        nodes.forEach(node -> node.behave((request, response) -> response.header("x-large", "y".repeat(50_000))
+        nodes.forEach(node -> node.setBehavior((request, response) -> response.header("x-large", "y".repeat(50_000))
                 .sendString(Mono.just(
                         String.valueOf(request.requestHeaders().get("x-large").length())))));
         HttpResponse<String> response =
@@ -258,16 +258,16 @@ class DataPlaneLimitsIT {
     }
 
     @Test
-    void doesNotBlameNodesForHeadersThatAreTooLarge() {
+    void oversizedResponseHeadersAreNotNodeFailure() {
         start(Duration.ofSeconds(2));
-        nodes.forEach(node -> node.behave((request, response) ->
+        nodes.forEach(node -> node.setBehavior((request, response) ->
                 response.header("x-large", "y".repeat(70_000)).sendString(Mono.just("too much"))));
         for (int i = 0; i < 12; i++) {
             HttpResponse<String> response = gateway.get("/");
             assertThat(response.statusCode()).isEqualTo(502);
-            assertThat(response.body()).contains("larger headers");
+            assertThat(response.body()).contains("exceed the gateway's size limit");
         }
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(12);
-        expectNoBlame();
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(12);
+        assertNoNodeFailures();
     }
 }

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two gateways, one behind the other: the inner one trusts the outer one, and nobody else. */
+/** Tests two chained gateways, of which the inner one trusts only the outer one. */
 class ForwardedHeadersIT {
 
     private static final String CLIENT = "127.0.0.7";
 
-    private static final String CLAIMS = RawClient.lines(
+    private static final String SPOOFED_HEADERS = RawClient.lines(
             "X-Forwarded-For: 6.6.6.6",
             "X_Forwarded_For: 6.6.6.6",
             "X-Forwarded-Proto: https",
@@ -35,12 +35,12 @@ class ForwardedHeadersIT {
     private static TestGateway outer;
 
     @BeforeAll
-    static void start(@TempDir Path innerFolder, @TempDir Path outerFolder) {
-        inner = TestGateway.start(innerFolder, "--holdfast.gateway.trusted-proxies=10.0.0.0/8,127.0.0.1");
-        inner.declare(Settings.patient(false), List.of());
+    static void start(@TempDir Path innerDirectory, @TempDir Path outerDirectory) {
+        inner = TestGateway.start(innerDirectory, "--holdfast.gateway.trusted-proxies=10.0.0.0/8,127.0.0.1");
+        inner.declare(TestSettings.withLongTimeouts(false), List.of());
         inner.addNode("raw", node.address());
-        outer = TestGateway.start(outerFolder);
-        outer.declare(Settings.patient(false), List.of());
+        outer = TestGateway.start(outerDirectory);
+        outer.declare(TestSettings.withLongTimeouts(false), List.of());
         outer.addNode("inner", new Endpoint("127.0.0.1", inner.process().dataPort()));
     }
 
@@ -52,20 +52,20 @@ class ForwardedHeadersIT {
     }
 
     @AfterEach
-    void forget() {
-        node.forget();
+    void resetNode() {
+        node.reset();
     }
 
-    private static RawNode.Request asked(TestGateway gateway, String from, String headers) {
+    private static RawNode.Request sendAndCapture(TestGateway gateway, String from, String headers) {
         try (RawClient client = new RawClient(gateway, from)) {
             client.send("GET / HTTP/1.1\r\nHost: shop.example:81\r\nConnection: close\r\n" + headers + "\r\n");
-            assertThat(client.received()).startsWith("HTTP/1.1 200 ");
+            assertThat(client.readAll()).startsWith("HTTP/1.1 200 ");
         }
         return node.requests().getFirst();
     }
 
-    private static void expectOrigin(RawNode.Request request, String way, String forwarded) {
-        assertThat(request.header("X-Forwarded-For")).containsExactly(way);
+    private static void expectOrigin(RawNode.Request request, String chain, String forwarded) {
+        assertThat(request.header("X-Forwarded-For")).containsExactly(chain);
         assertThat(request.header("Forwarded")).containsExactly(forwarded);
         assertThat(request.header("X-Forwarded-Host")).containsExactly("shop.example:81");
         assertThat(request.header("X-Forwarded-Proto")).containsExactly("http");
@@ -75,21 +75,24 @@ class ForwardedHeadersIT {
     }
 
     @Test
-    void tellsNodesBehindTwoGatewaysWhoAsksAndForWhat() {
+    void forwardsClientAddressAndHostThroughTwoGateways() {
         expectOrigin(
-                asked(outer, CLIENT, CLAIMS),
+                sendAndCapture(outer, CLIENT, SPOOFED_HEADERS),
                 CLIENT + ", 127.0.0.1",
                 "for=127.0.0.7;host=\"shop.example:81\";proto=http, for=127.0.0.1");
     }
 
     @Test
-    void believesNobodyElse() {
-        expectOrigin(asked(inner, CLIENT, CLAIMS), CLIENT, "for=127.0.0.7;host=\"shop.example:81\";proto=http");
+    void ignoresHeadersFromUntrustedPeer() {
+        expectOrigin(
+                sendAndCapture(inner, CLIENT, SPOOFED_HEADERS),
+                CLIENT,
+                "for=127.0.0.7;host=\"shop.example:81\";proto=http");
     }
 
     @Test
-    void extendsWhatATrustedProxySays() {
-        RawNode.Request request = asked(
+    void appendsToHeadersFromTrustedProxy() {
+        RawNode.Request request = sendAndCapture(
                 inner,
                 "127.0.0.1",
                 RawClient.lines(

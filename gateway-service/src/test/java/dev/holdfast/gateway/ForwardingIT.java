@@ -41,7 +41,7 @@ class ForwardingIT {
         for (int i = 1; i <= 4; i++) {
             nodes.add(new TestNode("node-" + i));
         }
-        gateway.declare(Settings.fast(), nodes);
+        gateway.declare(TestSettings.fast(), nodes);
     }
 
     @AfterEach
@@ -56,9 +56,9 @@ class ForwardingIT {
         for (int i = 0; i < 40; i++) {
             HttpResponse<String> response = gateway.get("/a%2Fb/ü?q=%20x".replace("ü", "%C3%BC"));
             assertThat(response.statusCode()).isEqualTo(200);
-            String by = response.headers().firstValue("x-served-by").orElseThrow();
-            assertThat(response.body()).isEqualTo(by + " GET /a%2Fb/%C3%BC?q=%20x");
-            served.merge(by, 1, Integer::sum);
+            String servedBy = response.headers().firstValue("x-served-by").orElseThrow();
+            assertThat(response.body()).isEqualTo(servedBy + " GET /a%2Fb/%C3%BC?q=%20x");
+            served.merge(servedBy, 1, Integer::sum);
         }
         assertThat(served)
                 .hasSize(4)
@@ -66,113 +66,117 @@ class ForwardingIT {
     }
 
     @Test
-    void losesNoGetWhenANodeDiesAndReturns() {
-        try (Load load = new Load(gateway, 16)) {
-            load.letPass(300);
+    void allGetsSucceedWhenNodeCrashesAndRestarts() {
+        try (LoadGenerator load = new LoadGenerator(gateway, 16)) {
+            load.awaitResponses(300);
             nodes.get(1).kill();
-            load.letPass(1000);
+            load.awaitResponses(1000);
             nodes.get(1).restart();
-            load.letPass(500);
+            load.awaitResponses(500);
             assertThat(load.stop()).containsOnlyKeys("200");
         }
     }
 
     @Test
-    void losesNoGetWhenANodeHangs() {
-        try (Load load = new Load(gateway, 16)) {
-            load.letPass(300);
-            nodes.get(2).behave(TestNode.hanging());
-            await().until(() ->
-                    gateway.activity().of(new NodeId("node-3")).ejectedUntil().isPresent());
-            load.letPass(1000);
+    void allGetsSucceedWhenNodeHangs() {
+        try (LoadGenerator load = new LoadGenerator(gateway, 16)) {
+            load.awaitResponses(300);
+            nodes.get(2).setBehavior(TestNode.hanging());
+            await().until(() -> gateway.activity()
+                    .nodeView(new NodeId("node-3"))
+                    .ejectedUntil()
+                    .isPresent());
+            load.awaitResponses(1000);
             assertThat(load.stop()).containsOnlyKeys("200");
         }
         await().untilAsserted(() -> assertThat(
-                        gateway.activity().of(new NodeId("node-3")).outstanding())
+                        gateway.activity().nodeView(new NodeId("node-3")).outstanding())
                 .isZero());
     }
 
     @Test
-    void losesNoGetWhenANodeResetsConnections() {
-        try (Load load = new Load(gateway, 16)) {
-            load.letPass(100);
-            nodes.get(0).behave(TestNode.resetting());
-            load.letPass(1000);
+    void allGetsSucceedWhenNodeResetsConnections() {
+        try (LoadGenerator load = new LoadGenerator(gateway, 16)) {
+            load.awaitResponses(100);
+            nodes.get(0).setBehavior(TestNode.resetting());
+            load.awaitResponses(1000);
             assertThat(load.stop()).containsOnlyKeys("200");
         }
     }
 
     @Test
-    void ejectsANodeThatAnswers503AfterFiveFailuresAndTakesItBackWhenTheEjectionEnds() {
-        gateway.redeclare(Settings.patient(false)); // On a busy machine another node would answer some of them first.
-        nodes.get(3).behave(TestNode.status(503));
-        try (Load load = new Load(gateway, 1)) {
-            load.letPass(60);
+    void ejectsNodeAfterFive503sAndRestoresItAfterEjectionTime() {
+        gateway.redeclare(
+                TestSettings.withLongTimeouts(false)); // On a busy machine, hedged attempts would win some requests.
+        nodes.get(3).setBehavior(TestNode.status(503));
+        try (LoadGenerator load = new LoadGenerator(gateway, 1)) {
+            load.awaitResponses(60);
             assertThat(load.stop()).containsOnlyKeys("200");
         }
-        int arrivals = nodes.get(3).arrivals();
+        int arrivals = nodes.get(3).requestCount();
         assertThat(arrivals).isEqualTo(5);
-        nodes.get(3).behave(nodes.get(3).answering());
+        nodes.get(3).setBehavior(nodes.get(3).responding());
         await().atMost(Duration.ofSeconds(5))
                 .until(() ->
-                        gateway.get("/").statusCode() == 200 && nodes.get(3).arrivals() > arrivals);
+                        gateway.get("/").statusCode() == 200 && nodes.get(3).requestCount() > arrivals);
     }
 
     @Test
-    void ejectsANodeThatIsGoneAfterTwoRequests() {
-        gateway.redeclare(Settings.withLongEjections());
+    void ejectsDeadNodeAfterTwoRequests() {
+        gateway.redeclare(TestSettings.withLongEjections());
         nodes.getFirst().kill();
         for (int i = 0; i < 2 * nodes.size(); i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
-        assertThat(gateway.activity().of(new NodeId("node-1")).ejectedUntil()).isPresent();
+        assertThat(gateway.activity().nodeView(new NodeId("node-1")).ejectedUntil())
+                .isPresent();
     }
 
     @Test
     void endsAnEjectionEarlyWhenTheObserversFindTheNodeHealthyAgain() {
-        gateway.redeclare(Settings.withLongEjections());
-        nodes.get(3).behave(TestNode.status(502));
+        gateway.redeclare(TestSettings.withLongEjections());
+        nodes.get(3).setBehavior(TestNode.status(502));
         for (int i = 0; i < 40; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
         NodeId node = new NodeId("node-4");
-        assertThat(gateway.activity().of(node).ejectedUntil()).isPresent();
-        gateway.judge(nodes.get(3), HealthStatus.UNHEALTHY);
-        gateway.judge(nodes.get(3), HealthStatus.HEALTHY);
-        assertThat(gateway.activity().of(node).ejectedUntil()).isEmpty();
+        assertThat(gateway.activity().nodeView(node).ejectedUntil()).isPresent();
+        gateway.setHealth(nodes.get(3), HealthStatus.UNHEALTHY);
+        gateway.setHealth(nodes.get(3), HealthStatus.HEALTHY);
+        assertThat(gateway.activity().nodeView(node).ejectedUntil()).isEmpty();
     }
 
     @Test
-    void doesNotRepeatAPostThatReachedANode() {
-        nodes.forEach(node -> node.behave(TestNode.resetting()));
+    void doesNotRetryPostThatReachedNode() {
+        nodes.forEach(node -> node.setBehavior(TestNode.resetting()));
         HttpResponse<String> response = gateway.post("/order", "one");
         assertThat(response.statusCode()).isEqualTo(502);
         assertThat(response.headers().firstValue("content-type")).contains("application/problem+json");
         assertThat(response.body()).contains("bad-gateway").doesNotContain("127.0.0.1");
-        assertThat(nodes.stream().mapToInt(TestNode::arrivals).sum()).isEqualTo(1);
+        assertThat(nodes.stream().mapToInt(TestNode::requestCount).sum()).isEqualTo(1);
     }
 
     @Test
-    void sendsAPostElsewhereWhenTheConnectionIsRefused() {
+    void retriesPostOnAnotherNodeWhenConnectionIsRefused() {
         nodes.get(0).kill();
         nodes.get(1).kill();
         for (int i = 0; i < 12; i++) {
             HttpResponse<String> response = gateway.post("/order", "one");
             assertThat(response.statusCode()).isEqualTo(200);
         }
-        assertThat(nodes.stream().mapToInt(TestNode::arrivals).sum()).isEqualTo(12);
+        assertThat(nodes.stream().mapToInt(TestNode::requestCount).sum()).isEqualTo(12);
     }
 
     @Test
-    void passesTheLastAnswerOnWhenEveryNodeFails() {
-        nodes.forEach(node -> node.behave(TestNode.status(503)));
+    void forwardsLastResponseWhenAllNodesFail() {
+        nodes.forEach(node -> node.setBehavior(TestNode.status(503)));
         HttpResponse<String> response = gateway.get("/");
         assertThat(response.statusCode()).isEqualTo(503);
-        assertThat(response.body()).isEqualTo("no 503");
+        assertThat(response.body()).isEqualTo("status 503");
     }
 
     @Test
-    void answersWithAProblemWhenNoNodeIsThere() {
+    void returns503WhenNoNodeIsAvailable() {
         nodes.forEach(gateway::removeNode);
         HttpResponse<String> response = gateway.get("/");
         assertThat(response.statusCode()).isEqualTo(503);
@@ -181,48 +185,48 @@ class ForwardingIT {
 
     @Test
     @Tag("system")
-    void answersWithATimeoutWhenEveryNodeHangs() {
-        nodes.forEach(node -> node.behave(TestNode.hanging()));
+    void returns504WhenAllNodesHang() {
+        nodes.forEach(node -> node.setBehavior(TestNode.hanging()));
         HttpResponse<String> response = gateway.get("/");
         assertThat(response.statusCode()).isEqualTo(504);
         assertThat(response.body()).contains("gateway-timeout");
     }
 
     @Test
-    void keepsWaitingForASlowNodeWhenThereIsNoOtherToAsk() {
+    void waitsForSlowNodeWhenNoOtherIsAvailable() {
         for (int i = 1; i < 4; i++) {
             gateway.removeNode(nodes.get(i));
         }
         nodes.get(0)
-                .behave((request, response) -> Mono.delay(Duration.ofMillis(900))
+                .setBehavior((request, response) -> Mono.delay(Duration.ofMillis(900))
                         .then(response.sendString(Mono.just("slow")).then()));
         assertThat(gateway.get("/").body()).isEqualTo("slow");
-        assertThat(nodes.get(0).arrivals()).isEqualTo(1);
+        assertThat(nodes.get(0).requestCount()).isEqualTo(1);
     }
 
     @Test
-    void letsASlowRequestOfADrainingNodeEndAndSendsItNoOther() {
+    void drainingNodeCompletesInFlightRequestAndReceivesNoNewOnes() {
         TestNode slow = nodes.get(0);
         for (int i = 1; i < 4; i++) {
             gateway.setAdminState(nodes.get(i), AdminState.MAINTENANCE);
         }
-        slow.behave((request, response) -> response.sendString(Flux.concat(
+        slow.setBehavior((request, response) -> response.sendString(Flux.concat(
                         Mono.just("first "), Mono.delay(Duration.ofMillis(800)).thenReturn("second"))
                 .cast(String.class)));
-        CompletableFuture<HttpResponse<String>> answer = gateway.client()
+        CompletableFuture<HttpResponse<String>> pending = gateway.client()
                 .sendAsync(HttpRequest.newBuilder(gateway.url("/slow")).build(), HttpResponse.BodyHandlers.ofString());
         NodeId id = new NodeId(slow.name());
-        await().until(() -> slow.arrivals() == 1);
+        await().until(() -> slow.requestCount() == 1);
         gateway.setAdminState(nodes.get(1), AdminState.ENABLED);
         gateway.setAdminState(slow, AdminState.DRAINING);
-        assertThat(gateway.activity().of(id).outstanding()).isEqualTo(1);
-        assertThat(gateway.activity().of(id).takesTraffic()).isFalse();
+        assertThat(gateway.activity().nodeView(id).outstanding()).isEqualTo(1);
+        assertThat(gateway.activity().nodeView(id).takesTraffic()).isFalse();
         for (int i = 0; i < 10; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
-        assertThat(answer.join().body()).isEqualTo("first second");
-        await().until(() -> gateway.activity().of(id).outstanding() == 0);
-        assertThat(slow.arrivals()).isEqualTo(1);
+        assertThat(pending.join().body()).isEqualTo("first second");
+        await().until(() -> gateway.activity().nodeView(id).outstanding() == 0);
+        assertThat(slow.requestCount()).isEqualTo(1);
     }
 
     @Test
@@ -230,36 +234,37 @@ class ForwardingIT {
     void addsAndRemovesNodesUnderLoadWithoutAnError() {
         TestNode fifth = new TestNode("node-5");
         nodes.add(fifth);
-        try (Load load = new Load(gateway, 16)) {
-            load.letPass(200);
+        try (LoadGenerator load = new LoadGenerator(gateway, 16)) {
+            load.awaitResponses(200);
             gateway.addNode(fifth, "a");
-            load.letPass(500);
+            load.awaitResponses(500);
             gateway.removeNode(nodes.get(0));
             gateway.setAdminState(nodes.get(1), AdminState.DRAINING);
-            load.letPass(500);
-            int before = nodes.get(0).arrivals() + nodes.get(1).arrivals();
-            load.letPass(300);
-            assertThat(nodes.get(0).arrivals() + nodes.get(1).arrivals()).isEqualTo(before);
+            load.awaitResponses(500);
+            int before = nodes.get(0).requestCount() + nodes.get(1).requestCount();
+            load.awaitResponses(300);
+            assertThat(nodes.get(0).requestCount() + nodes.get(1).requestCount())
+                    .isEqualTo(before);
             assertThat(load.stop()).containsOnlyKeys("200");
         }
-        assertThat(fifth.arrivals()).isPositive();
+        assertThat(fifth.requestCount()).isPositive();
     }
 
     @Test
     void spreadsOverAllServingNodesInPanicButNeverOverADrainingOne() {
         gateway.setAdminState(nodes.get(3), AdminState.DRAINING);
-        gateway.judge(nodes.get(0), HealthStatus.UNHEALTHY);
-        gateway.judge(nodes.get(1), HealthStatus.UNHEALTHY);
+        gateway.setHealth(nodes.get(0), HealthStatus.UNHEALTHY);
+        gateway.setHealth(nodes.get(1), HealthStatus.UNHEALTHY);
         for (int i = 0; i < 12; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
-        assertThat(nodes.get(0).arrivals()).isEqualTo(4);
-        assertThat(nodes.get(3).arrivals()).isZero();
+        assertThat(nodes.get(0).requestCount()).isEqualTo(4);
+        assertThat(nodes.get(3).requestCount()).isZero();
     }
 
     @Test
     void streamsBodiesBothWays() {
-        nodes.forEach(node -> node.behave(
+        nodes.forEach(node -> node.setBehavior(
                 (request, response) -> response.send(request.receive().retain())));
         String body = "0123456789abcdef".repeat(10 * 1024 * 1024 / 16);
         HttpResponse<String> response = gateway.post("/echo", body);
@@ -268,30 +273,31 @@ class ForwardingIT {
     }
 
     @Test
-    void givesUpOnTheNodeWhenTheClientLeaves() {
-        nodes.forEach(node -> node.behave(TestNode.hanging()));
-        CompletableFuture<HttpResponse<String>> answer = gateway.client()
+    void cancelsAttemptWhenClientDisconnects() {
+        nodes.forEach(node -> node.setBehavior(TestNode.hanging()));
+        CompletableFuture<HttpResponse<String>> pending = gateway.client()
                 .sendAsync(
                         HttpRequest.newBuilder(gateway.url("/"))
                                 .POST(HttpRequest.BodyPublishers.noBody())
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
-        await().until(() -> nodes.stream().mapToInt(TestNode::arrivals).sum() == 1);
+        await().until(() -> nodes.stream().mapToInt(TestNode::requestCount).sum() == 1);
         assertThat(outstanding()).isEqualTo(1);
-        answer.cancel(true);
+        pending.cancel(true);
         await().atMost(Duration.ofSeconds(2)).until(() -> outstanding() == 0);
     }
 
     private int outstanding() {
         return nodes.stream()
-                .mapToInt(node -> gateway.activity().of(new NodeId(node.name())).outstanding())
+                .mapToInt(node ->
+                        gateway.activity().nodeView(new NodeId(node.name())).outstanding())
                 .sum();
     }
 
     @Test
-    void preservesTheHostAndTellsWhoAsks() {
-        nodes.forEach(node ->
-                node.behave((request, response) -> response.sendString(Mono.just(request.requestHeaders()
+    void preservesHostAndAddsClientAddress() {
+        nodes.forEach(node -> node.setBehavior(
+                (request, response) -> response.sendString(Mono.just(request.requestHeaders()
                                 .get("Host") + "|" + request.requestHeaders().getAll("X-Forwarded-For") + "|"
                         + request.requestHeaders().get("x-request-id")))));
         HttpResponse<String> response = gateway.send(HttpRequest.newBuilder(gateway.url("/"))
@@ -302,11 +308,13 @@ class ForwardingIT {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void breaksTheConnectionWhenANodeBreaksOffInTheMiddleOfItsAnswer(CapturedOutput output) {
-        nodes.forEach(node -> node.behave(TestNode.breakingOff()));
+    void closesClientConnectionWhenNodeTruncatesResponse(CapturedOutput output) {
+        nodes.forEach(node -> node.setBehavior(TestNode.truncating()));
         assertThatThrownBy(() -> gateway.get("/")).hasRootCauseInstanceOf(java.io.IOException.class);
         await().until(() -> outstanding() == 0);
-        assertThat(output).as("no fault of the gateway").doesNotContain("ERROR");
+        assertThat(output)
+                .as("log output, which must not report a gateway error")
+                .doesNotContain("ERROR");
     }
 
     @Test
@@ -337,11 +345,11 @@ class ForwardingIT {
     /** On Kubernetes, Spring Boot would trust these headers by default. */
     @Test
     void ignoresForwardedHeadersOfUntrustedClients() {
-        nodes.forEach(node -> node.behave((request, response) -> response.sendString(
+        nodes.forEach(node -> node.setBehavior((request, response) -> response.sendString(
                 Mono.just(request.uri() + "|" + request.requestHeaders().getAll("X-Forwarded-For")))));
-        for (String claimed : List.of("6.6.6.6", "a.host.name")) {
+        for (String spoofed : List.of("6.6.6.6", "a.host.name")) {
             HttpResponse<String> response = gateway.send(HttpRequest.newBuilder(gateway.url("/path"))
-                    .header("X-Forwarded-For", claimed)
+                    .header("X-Forwarded-For", spoofed)
                     .header("X-Forwarded-Prefix", "/prefix"));
             assertThat(response.body()).isEqualTo("/path|[127.0.0.1]");
         }

@@ -27,8 +27,8 @@ class GatewaySettingsTest {
             Duration.ofMinutes(5));
 
     @Test
-    void hasTheseDefaults() {
-        assertThat(bound(Map.of()))
+    void hasExpectedDefaults() {
+        assertThat(bind(Map.of()))
                 .isEqualTo(new GatewaySettings(
                         8080,
                         9000,
@@ -40,8 +40,8 @@ class GatewaySettingsTest {
     }
 
     @Test
-    void hasTheseNames() {
-        assertThat(bound(Map.of(
+    void bindsPropertyNames() {
+        assertThat(bind(Map.of(
                         "holdfast.gateway.data-port", "1",
                         "holdfast.gateway.control-port", "2",
                         "holdfast.gateway.snapshot-file", "/var/lib/holdfast/table.json",
@@ -63,8 +63,8 @@ class GatewaySettingsTest {
 
     @ParameterizedTest
     @CsvSource({"connect-timeout, 0s", "max-wait, 0s", "max-idle, -1s", "max-connections, 0", "max-waiting, 0"})
-    void refusesWhatLeavesNoRequestAChance(String name, String value) {
-        assertThatThrownBy(() -> bound(Map.of("holdfast.gateway.upstream." + name, value)))
+    void rejectsNonPositiveUpstreamSettings(String name, String value) {
+        assertThatThrownBy(() -> bind(Map.of("holdfast.gateway.upstream." + name, value)))
                 .isInstanceOf(BindException.class)
                 .rootCause()
                 .hasMessageContaining("holdfast.gateway.upstream")
@@ -72,22 +72,22 @@ class GatewaySettingsTest {
     }
 
     @Test
-    void refusesTrustedProxiesThatAreNoAddresses() {
-        assertThatThrownBy(() -> bound(Map.of("holdfast.gateway.trusted-proxies", "10\\.0\\..*")))
+    void rejectsInvalidTrustedProxies() {
+        assertThatThrownBy(() -> bind(Map.of("holdfast.gateway.trusted-proxies", "10\\.0\\..*")))
                 .hasStackTraceContaining(
-                        "holdfast.gateway.trusted-proxies takes addresses and ranges such as 10.0.0.0/8");
+                        "holdfast.gateway.trusted-proxies must contain IP addresses or ranges such as 10.0.0.0/8");
     }
 
     @Test
-    void namesTheLimitsOfTheDataPort() {
-        GatewaySettings settings = bound(Map.of(
+    void bindsDataPlaneLimits() {
+        GatewaySettings settings = bind(Map.of(
                 "holdfast.gateway.limits.request-line", "1KB",
                 "holdfast.gateway.limits.headers", "2KB",
                 "holdfast.gateway.limits.body", "5GB",
-                "holdfast.gateway.limits.collected-body", "3KB",
-                "holdfast.gateway.limits.client-idle", "4s",
-                "holdfast.gateway.limits.body-idle", "5s",
-                "holdfast.gateway.limits.answer-idle", "6s"));
+                "holdfast.gateway.limits.max-buffered-body", "3KB",
+                "holdfast.gateway.limits.client-idle-timeout", "4s",
+                "holdfast.gateway.limits.body-idle-timeout", "5s",
+                "holdfast.gateway.limits.stream-idle-timeout", "6s"));
         assertThat(settings.limits())
                 .isEqualTo(new DataPlaneLimits(
                         DataSize.ofKilobytes(1),
@@ -104,17 +104,17 @@ class GatewaySettingsTest {
         "headers, 0B",
         "body, 0B",
         "request-line, 17MB",
-        "collected-body, -1B",
-        "body-idle, 0s",
-        "answer-idle, -1s"
+        "max-buffered-body, -1B",
+        "body-idle-timeout, 0s",
+        "stream-idle-timeout, -1s"
     })
-    void refusesLimitsThatLeaveNoRequestAChance(String name, String value) {
-        assertThatThrownBy(() -> bound(Map.of("holdfast.gateway.limits." + name, value)))
+    void rejectsOutOfRangeLimits(String name, String value) {
+        assertThatThrownBy(() -> bind(Map.of("holdfast.gateway.limits." + name, value)))
                 .rootCause()
                 .hasMessageContaining("holdfast.gateway.limits." + name);
     }
 
-    private static GatewaySettings bound(Map<String, String> properties) {
+    private static GatewaySettings bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties))
                 .bindOrCreate("holdfast.gateway", GatewaySettings.class);
     }

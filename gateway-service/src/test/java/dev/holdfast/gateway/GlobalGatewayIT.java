@@ -2,12 +2,12 @@ package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -19,7 +19,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.RegionPolicy;
 import dev.holdfast.model.topology.RegionPreference;
-import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-/** A global gateway before two regional ones, each with a node of the shop in its region. */
+/** Tests a global gateway in front of two regional gateways, each with one application node in its region. */
 class GlobalGatewayIT {
 
     private static final ClusterId GATEWAYS = new ClusterId("gateways");
@@ -54,7 +54,7 @@ class GlobalGatewayIT {
 
     private static final int REQUESTS = 20;
 
-    private static final String REFUSED = "x-holdfast-refused";
+    private static final String REJECTED_HEADER = "x-holdfast-rejected";
 
     private static final InMemoryClusterStateStore store = TestGateway.newStore();
 
@@ -71,20 +71,20 @@ class GlobalGatewayIT {
     private final TestNode inUs = new TestNode("shop-us");
 
     @BeforeAll
-    static void start(@TempDir Path euFolder, @TempDir Path usFolder, @TempDir Path globalFolder) {
-        eu = regional(euFolder, EU);
-        us = regional(usFolder, US);
+    static void start(@TempDir Path euDirectory, @TempDir Path usDirectory, @TempDir Path globalDirectory) {
+        eu = regional(euDirectory, EU);
+        us = regional(usDirectory, US);
         global = TestGateway.start(
                 store,
-                globalFolder,
+                globalDirectory,
                 "--holdfast.gateway.role=GLOBAL",
                 "--holdfast.gateway.regional-gateways=" + GATEWAYS);
     }
 
-    private static TestGateway regional(Path folder, RegionId region) {
+    private static TestGateway regional(Path directory, RegionId region) {
         return TestGateway.start(
                 store,
-                folder,
+                directory,
                 "--holdfast.gateway.region=" + region,
                 "--holdfast.gateway.zone=a",
                 "--holdfast.gateway.trusted-proxies=127.0.0.1");
@@ -102,21 +102,20 @@ class GlobalGatewayIT {
         }
         declare(
                 TestGateway.SHOP,
-                Settings.with(preferring(RegionPolicy.OWN, List.of())),
+                TestSettings.with(preferring(RegionPolicy.LOCAL, List.of())),
                 Map.of(EU, inEu.address(), US, inUs.address()));
         declare(
                 GATEWAYS,
-                Settings.with(preferring(RegionPolicy.PRIORITY, List.of(EU, US)))
-                        .change()
+                TestSettings.with(preferring(RegionPolicy.PRIORITY, List.of(EU, US))).toBuilder()
                         .routes(List.of())
                         .build(),
                 Map.of(EU, address(eu), US, address(us)));
         awaitTables();
     }
 
-    /** With everything that was known of them: controls, verdicts, ejections. */
+    /** Also removes their routing controls, verdicts and ejections. */
     @AfterEach
-    void forget() {
+    void deleteClustersAndRegions() {
         for (ClusterId cluster : List.of(TestGateway.SHOP, GATEWAYS)) {
             change(CLUSTER_CHANGED.about(cluster), change -> change.delete(cluster));
         }
@@ -149,13 +148,13 @@ class GlobalGatewayIT {
             change.put(new Cluster(cluster, settings, Revision.NONE));
             addresses.forEach((region, address) -> {
                 Node node = StoreFixtures.node(cluster + "-" + region, cluster.value(), region.value(), "a");
-                change.put(at(address, node.withSynchronisedIn(Optional.of(0L))));
+                change.put(withAddress(address, node.withSynchronizedIn(Optional.of(0L))));
                 change.put(StoreFixtures.healthy(node.id().value()));
             });
         });
     }
 
-    private static Node at(Endpoint address, Node node) {
+    private static Node withAddress(Endpoint address, Node node) {
         return new Node(
                 node.id(),
                 node.cluster(),
@@ -166,7 +165,7 @@ class GlobalGatewayIT {
                 node.failover(),
                 node.labels(),
                 node.adminState(),
-                node.synchronisedIn(),
+                node.synchronizedIn(),
                 node.version());
     }
 
@@ -174,17 +173,17 @@ class GlobalGatewayIT {
         List.of(eu, us, global).forEach(TestGateway::awaitTable);
     }
 
-    private void ask(TestNode expected) {
+    private void assertServedBy(TestNode expected) {
         for (int i = 0; i < REQUESTS; i++) {
-            HttpResponse<String> answer = global.get("/offers?page=2");
-            assertThat(answer.statusCode()).isEqualTo(200);
-            assertThat(answer.body()).isEqualTo(expected.name() + " GET /offers?page=2");
+            HttpResponse<String> received = global.get("/offers?page=2");
+            assertThat(received.statusCode()).isEqualTo(200);
+            assertThat(received.body()).isEqualTo(expected.name() + " GET /offers?page=2");
         }
     }
 
     @Test
-    void nodesHearOverBothGatewaysWhoAsksAndForWhat() {
-        inEu.behave((request, response) -> response.sendString(Mono.just(String.join(
+    void forwardsClientAddressAndHostThroughBothGateways() {
+        inEu.setBehavior((request, response) -> response.sendString(Mono.just(String.join(
                 " | ",
                 request.requestHeaders().getAll("X-Forwarded-For").toString(),
                 request.requestHeaders().getAll("X-Forwarded-Host").toString(),
@@ -194,35 +193,36 @@ class GlobalGatewayIT {
             client.send("GET / HTTP/1.1\r\nHost: shop.example:81\r\nConnection: close\r\n"
                     + RawClient.lines("X-Forwarded-For: 6.6.6.6", "X-Forwarded-Proto: https")
                     + "\r\n");
-            assertThat(client.received())
+            assertThat(client.readAll())
                     .endsWith("[127.0.0.7, 127.0.0.1] | [shop.example:81] | [http] | [shop.example:81]");
         }
     }
 
     @Test
-    void aRegionThatIsOffGetsNothingFromThenOn() {
-        ask(inEu);
-        change(REGION_CHANGED.about(EU), change -> change.put(StoreFixtures.off(EU.value())));
+    void disabledRegionReceivesNoRequests() {
+        assertServedBy(inEu);
+        change(REGION_CHANGED.about(EU), change -> change.put(StoreFixtures.disabledControl(EU.value())));
         awaitTables();
-        int before = inEu.arrivals();
-        ask(inUs);
-        assertThat(inEu.arrivals()).isEqualTo(before);
+        int before = inEu.requestCount();
+        assertServedBy(inUs);
+        assertThat(inEu.requestCount()).isEqualTo(before);
     }
 
     @Test
-    void usersNoticeNothingWhenTheGatewaysOfARegionDie() {
-        ask(inEu);
-        // In its place nothing listens. Stopping the gateway itself would stop threads that all in this JVM share.
+    void requestsSucceedWhenRegionalGatewaysCrash() {
+        assertServedBy(inEu);
+        // Point the node at a closed port. Stopping the gateway would stop threads that the whole JVM shares.
         TestNode dead = new TestNode("dead");
         dead.kill();
         NodeId gateway = new NodeId(GATEWAYS + "-" + EU);
         JournalEntry entry = CLUSTER_CHANGED.about(GATEWAYS, gateway);
         change(
                 entry,
-                change -> change.put(at(dead.address(), change.node(gateway).orElseThrow())));
+                change -> change.put(
+                        withAddress(dead.address(), change.node(gateway).orElseThrow())));
         awaitTables();
-        // Nobody has found it down yet: requests find out by themselves.
-        ask(inUs);
+        // No observer has marked it down yet, so the requests must detect the failure.
+        assertServedBy(inUs);
 
         change(
                 entry,
@@ -235,20 +235,21 @@ class GlobalGatewayIT {
                         "test",
                         change.health(gateway).orElseThrow().version())));
         awaitTables();
-        assertThat(global.activity().of(gateway).takesTraffic()).isFalse();
-        ask(inUs);
+        assertThat(global.activity().nodeView(gateway).takesTraffic()).isFalse();
+        assertServedBy(inUs);
     }
 
     @Test
-    void aServiceThatFailsInOneRegionIsServedFromTheOther() {
-        inEu.behave(TestNode.status(503));
-        ask(inUs);
+    void failsOverWhenServiceFailsInOneRegion() {
+        inEu.setBehavior(TestNode.status(503));
+        assertServedBy(inUs);
     }
 
     @Test
-    void aRegionThatRefusesWhatIsTooMuchIsNotTakenForBroken() {
+    void overloadRejectionIsNotRegionFailure() {
         Sinks.Empty<Void> released = Sinks.empty();
-        inEu.behave((request, response) -> response.sendString(released.asMono().then(Mono.just("late"))));
+        inEu.setBehavior(
+                (request, response) -> response.sendString(released.asMono().then(Mono.just("late"))));
         limitShop(new Limits(Optional.empty(), Optional.of(1), false));
         CompletableFuture<HttpResponse<String>> held = global.client()
                 .sendAsync(
@@ -256,38 +257,40 @@ class GlobalGatewayIT {
                                 .POST(HttpRequest.BodyPublishers.noBody())
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
-        Awaitility.await().until(() -> inEu.arrivals() == 1);
+        Awaitility.await().until(() -> inEu.requestCount() == 1);
 
-        assertThat(eu.post("/", "").headers().map()).containsKey(REFUSED);
+        assertThat(eu.post("/", "").headers().map()).containsKey(REJECTED_HEADER);
         for (int i = 0; i < REQUESTS; i++) {
-            HttpResponse<String> refused = global.post("/", "");
-            assertThat(refused.statusCode()).isEqualTo(503);
-            assertThat(refused.headers().map()).containsKey("retry-after").doesNotContainKey(REFUSED);
+            HttpResponse<String> rejected = global.post("/", "");
+            assertThat(rejected.statusCode()).isEqualTo(503);
+            assertThat(rejected.headers().map()).containsKey("retry-after").doesNotContainKey(REJECTED_HEADER);
         }
-        assertThat(global.get("/").body()).as("another region is asked").isEqualTo("shop-us GET /");
+        assertThat(global.get("/").body()).as("response from the other region").isEqualTo("shop-us GET /");
 
         released.tryEmitEmpty();
         assertThat(held.join().body()).isEqualTo("late");
         limitShop(Limits.NONE);
-        inEu.behave(inEu.answering());
-        ask(inEu);
+        inEu.setBehavior(inEu.responding());
+        assertServedBy(inEu);
     }
 
     private static void limitShop(Limits limits) {
         change(CLUSTER_CHANGED.about(TestGateway.SHOP), change -> {
-            Cluster known = change.cluster(TestGateway.SHOP).orElseThrow();
+            Cluster existing = change.cluster(TestGateway.SHOP).orElseThrow();
             change.put(new Cluster(
-                    known.id(), known.settings().change().limits(limits).build(), known.version()));
+                    existing.id(),
+                    existing.settings().toBuilder().limits(limits).build(),
+                    existing.version()));
         });
         awaitTables();
     }
 
     @Test
-    void aNodeCanNotRefuseInTheNameOfItsGateway() {
-        inEu.behave((request, response) ->
-                response.status(503).header(REFUSED, "true").sendString(Mono.just("mine")));
-        HttpResponse<String> answer = eu.post("/", "");
-        assertThat(answer.body()).isEqualTo("mine");
-        assertThat(answer.headers().map()).doesNotContainKey(REFUSED);
+    void stripsRejectionHeaderSentByNode() {
+        inEu.setBehavior((request, response) ->
+                response.status(503).header(REJECTED_HEADER, "true").sendString(Mono.just("mine")));
+        HttpResponse<String> received = eu.post("/", "");
+        assertThat(received.body()).isEqualTo("mine");
+        assertThat(received.headers().map()).doesNotContainKey(REJECTED_HEADER);
     }
 }

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
-/** Real calls to a real server of gRPC's own health service, through the gateway. */
+/** Tests calls through the gateway to a real server of the standard gRPC health service. */
 class GrpcIT {
 
     private static final Metadata.Key<String> COST = Metadata.Key.of("x-cost", Metadata.ASCII_STRING_MARSHALLER);
@@ -72,17 +72,16 @@ class GrpcIT {
     private static ManagedChannel channel;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws IOException {
+    static void start(@TempDir Path directory) throws IOException {
         server = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
                 .addService(health.getHealthService())
                 .addService(quietService())
-                .intercept(new Pricing())
+                .intercept(new CostTrailerInterceptor())
                 .build()
                 .start();
-        gateway = TestGateway.start(folder, "--holdfast.gateway.limits.body-idle=300ms");
+        gateway = TestGateway.start(directory, "--holdfast.gateway.limits.body-idle-timeout=300ms");
         gateway.declare(
-                Settings.withRequestTimeout(Duration.ofMillis(300))
-                        .change()
+                TestSettings.withRequestTimeout(Duration.ofMillis(300)).toBuilder()
                         .protocol(NodeProtocol.H2C)
                         .build(),
                 List.of());
@@ -99,8 +98,8 @@ class GrpcIT {
         server.shutdownNow();
     }
 
-    /** Tells with the end of each call what it has cost, by a trailer that nothing has announced. */
-    private static final class Pricing implements ServerInterceptor {
+    /** Ends each call with an unannounced {@code x-cost} trailer. */
+    private static final class CostTrailerInterceptor implements ServerInterceptor {
 
         @Override
         public <A, B> ServerCall.Listener<A> interceptCall(
@@ -117,28 +116,28 @@ class GrpcIT {
         }
     }
 
-    private static HealthCheckRequest about(String service) {
+    private static HealthCheckRequest checkRequest(String service) {
         return HealthCheckRequest.newBuilder().setService(service).build();
     }
 
-    private static HealthGrpc.HealthBlockingStub calls() {
+    private static HealthGrpc.HealthBlockingStub stub() {
         return HealthGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS);
     }
 
     @Test
-    void passesCallsOnWithAllTheirTrailers() {
+    void forwardsCallsWithAllTrailers() {
         AtomicReference<Metadata> headers = new AtomicReference<>();
         AtomicReference<Metadata> trailers = new AtomicReference<>();
-        HealthCheckResponse answer = calls().withInterceptors(
+        HealthCheckResponse response = stub().withInterceptors(
                         MetadataUtils.newCaptureMetadataInterceptor(headers, trailers))
-                .check(about(""));
-        assertThat(answer.getStatus()).isEqualTo(ServingStatus.SERVING);
+                .check(checkRequest(""));
+        assertThat(response.getStatus()).isEqualTo(ServingStatus.SERVING);
         assertThat(trailers.get().getAll(COST)).containsExactly("7");
     }
 
     @Test
-    void passesErrorsOnAsTheyAre() {
-        assertThatThrownBy(() -> calls().check(about("nobody")))
+    void forwardsErrorsUnchanged() {
+        assertThatThrownBy(() -> stub().check(checkRequest("unknown")))
                 .isInstanceOfSatisfying(StatusRuntimeException.class, e -> {
                     assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
                     assertThat(Objects.requireNonNull(e.getTrailers()).get(COST))
@@ -147,11 +146,11 @@ class GrpcIT {
     }
 
     @Test
-    void passesEachMessageOfAStreamOnAtOnceAndTellsTheNodeWhenNobodyListens() {
+    void streamsMessagesImmediatelyAndPropagatesCancellation() {
         health.setStatus("shop", ServingStatus.SERVING);
         try (Context.CancellableContext call = Context.current().withCancellation()) {
             Iterator<HealthCheckResponse> changes =
-                    call.wrap(() -> calls().watch(about("shop"))).call();
+                    call.wrap(() -> stub().watch(checkRequest("shop"))).call();
             assertThat(changes.next().getStatus()).isEqualTo(ServingStatus.SERVING);
             health.setStatus("shop", ServingStatus.NOT_SERVING);
             assertThat(changes.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
@@ -162,7 +161,7 @@ class GrpcIT {
         await().atMost(Duration.ofSeconds(10)).until(() -> outstanding() == 0);
     }
 
-    /** Sends nothing, not even headers, for longer than both {@code requestTimeout} and {@code body-idle}. */
+    /** Sends nothing, not even headers, for longer than both {@code requestTimeout} and {@code body-idle-timeout}. */
     private static ServerServiceDefinition quietService() {
         return ServerServiceDefinition.builder("test.Quiet")
                 .addMethod(QUIET, ServerCalls.asyncBidiStreamingCall(responses -> {
@@ -170,7 +169,7 @@ class GrpcIT {
                         responses.onNext(HealthCheckResponse.getDefaultInstance());
                         responses.onCompleted();
                     });
-                    return new Discarding();
+                    return new DiscardingObserver();
                 }))
                 .build();
     }
@@ -180,7 +179,7 @@ class GrpcIT {
     void honorsDeadlineOfQuietStream(boolean halfClosed) throws Exception {
         BlockingClientCall<HealthCheckRequest, HealthCheckResponse> call = ClientCalls.blockingBidiStreamingCall(
                 channel, QUIET, CallOptions.DEFAULT.withDeadlineAfter(60, TimeUnit.SECONDS));
-        assertThat(call.write(about(""))).isTrue();
+        assertThat(call.write(checkRequest(""))).isTrue();
         if (halfClosed) {
             call.halfClose();
         }
@@ -189,7 +188,7 @@ class GrpcIT {
     }
 
     /** Ignores a client's messages. */
-    private static final class Discarding implements StreamObserver<HealthCheckRequest> {
+    private static final class DiscardingObserver implements StreamObserver<HealthCheckRequest> {
 
         @Override
         public void onNext(HealthCheckRequest message) {}
@@ -202,6 +201,6 @@ class GrpcIT {
     }
 
     private static int outstanding() {
-        return gateway.activity().of(new NodeId("rpc")).outstanding();
+        return gateway.activity().nodeView(new NodeId("rpc")).outstanding();
     }
 }

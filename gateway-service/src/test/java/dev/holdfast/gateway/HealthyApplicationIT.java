@@ -37,8 +37,7 @@ class HealthyApplicationIT {
     @RegisterExtension
     static final SharedGateway SHARED = new SharedGateway();
 
-    private static final ClusterSettings DEFAULTS = ClusterSettings.DEFAULT
-            .change()
+    private static final ClusterSettings DEFAULTS = ClusterSettings.DEFAULT.toBuilder()
             .routes(List.of(new Route("*", "/")))
             .build();
 
@@ -55,7 +54,7 @@ class HealthyApplicationIT {
 
     @BeforeEach
     void declareAndWarmUp() {
-        nodes.forEach(node -> node.behave(this::application));
+        nodes.forEach(node -> node.setBehavior(this::application));
         gateway.declare(DEFAULTS, nodes);
         // Fast responses lower the hedge delay to its minimum.
         for (int i = 0; i < 100; i++) {
@@ -90,8 +89,8 @@ class HealthyApplicationIT {
             case "download" ->
                 response.header("Content-Length", "1000").sendHeaders().then().then(Mono.never());
             case "connection" -> response.sendString(Mono.just(request.remoteAddress() + ";"));
-            case "reset" -> TestNode.breaking(request);
-            case "truncate" -> TestNode.breakingOff().apply(request, response);
+            case "reset" -> TestNode.resetConnection(request);
+            case "truncate" -> TestNode.truncating().apply(request, response);
 
             case "upgrade" ->
                 response.status(426).header("Upgrade", "websocket").send();
@@ -152,8 +151,9 @@ class HealthyApplicationIT {
 
     private void assertNoNodeIsEjected() {
         assertThat(nodes)
-                .allSatisfy(node -> assertThat(
-                                gateway.activity().of(new NodeId(node.name())).ejectedUntil())
+                .allSatisfy(node -> assertThat(gateway.activity()
+                                .nodeView(new NodeId(node.name()))
+                                .ejectedUntil())
                         .isEmpty());
     }
 
@@ -228,10 +228,13 @@ class HealthyApplicationIT {
 
     @Test
     void ejectsOnlyNodeThatTruncatesResponses() {
-        nodes.getFirst().behave(TestNode.breakingOff());
+        nodes.getFirst().setBehavior(TestNode.truncating());
         await().atMost(Duration.ofSeconds(60)).until(() -> {
             sendIgnoringErrors("/", 40);
-            return gateway.activity().of(new NodeId("node-1")).ejectedUntil().isPresent();
+            return gateway.activity()
+                    .nodeView(new NodeId("node-1"))
+                    .ejectedUntil()
+                    .isPresent();
         });
     }
 
@@ -250,7 +253,7 @@ class HealthyApplicationIT {
 
     @Test
     void ejectsNoNodeForPathThatTimesOutEverywhere() {
-        gateway.redeclare(DEFAULTS.change()
+        gateway.redeclare(DEFAULTS.toBuilder()
                 .retries(new Retries(3, Optional.empty(), true, Duration.ofSeconds(1), 20, 3))
                 .build());
         List<String> requests =
@@ -270,7 +273,7 @@ class HealthyApplicationIT {
     void forwardsHeadersBeforeBodyBegins(String path) {
         try (RawClient client = new RawClient(gateway)) {
             assertThat(client.send("GET " + path + " HTTP/1.1\r\nHost: h\r\n\r\n")
-                            .receivedHead())
+                            .readHead())
                     .startsWith("HTTP/1.1 200 ");
         }
     }
@@ -281,7 +284,7 @@ class HealthyApplicationIT {
             try (RawClient client = new RawClient(gateway)) {
                 client.send(
                         "PUT /reject HTTP/1.1\r\nHost: h\r\nContent-Length: 20000000\r\nExpect: 100-continue\r\n\r\n");
-                assertThat(client.received()).startsWith("HTTP/1.1 401 ").endsWith("no");
+                assertThat(client.readAll()).startsWith("HTTP/1.1 401 ").endsWith("no");
             }
         }
     }
@@ -292,7 +295,7 @@ class HealthyApplicationIT {
         for (int i = 0; i < 10; i++) {
             try (RawClient client = new RawClient(gateway)) {
                 client.send("PUT /reject HTTP/1.1\r\nHost: h\r\nContent-Length: 20000000\r\n\r\n" + body);
-                assertThat(client.receivedUntil("\r\n")).startsWith("HTTP/1.1 401 ");
+                assertThat(client.readUntil("\r\n")).startsWith("HTTP/1.1 401 ");
             }
         }
     }
@@ -312,7 +315,7 @@ class HealthyApplicationIT {
 
     private static String connectionId(RawClient client, String headers) {
         client.send("GET /connection HTTP/1.1\r\nHost: h\r\n" + headers + "\r\n")
-                .receivedHead();
-        return client.receivedUntil(";");
+                .readHead();
+        return client.readUntil(";");
     }
 }

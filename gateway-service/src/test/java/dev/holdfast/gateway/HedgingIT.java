@@ -24,10 +24,10 @@ import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Clients give up before a try or the whole request would time out: only another node that is asked early can help them. */
+/** Tests hedging. Clients time out before an attempt or a request would, so only a hedged attempt can serve them. */
 class HedgingIT {
 
-    private static final int ENOUGH_TO_KNOW_THE_CLUSTER = 40;
+    private static final int WARM_UP_REQUESTS = 40;
 
     /** Longer than the hedge delay and the probe timeout together. */
     private static final Duration SLOW = Duration.ofMillis(900);
@@ -42,8 +42,8 @@ class HedgingIT {
 
     @BeforeEach
     void start() {
-        gateway.declare(Settings.patient(true), nodes);
-        for (int i = 0; i < ENOUGH_TO_KNOW_THE_CLUSTER; i++) {
+        gateway.declare(TestSettings.withLongTimeouts(true), nodes);
+        for (int i = 0; i < WARM_UP_REQUESTS; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
     }
@@ -55,55 +55,55 @@ class HedgingIT {
     }
 
     @Test
-    void anotherNodeAnswersForOneThatHangs() {
-        nodes.get(1).behave(TestNode.hanging());
+    void hedgesRequestToHangingNode() {
+        nodes.get(1).setBehavior(TestNode.hanging());
         for (int i = 0; i < 12; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
-        assertThat(nodes.get(1).arrivals()).isGreaterThan(ENOUGH_TO_KNOW_THE_CLUSTER / nodes.size());
+        assertThat(nodes.get(1).requestCount()).isGreaterThan(WARM_UP_REQUESTS / nodes.size());
         await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
     }
 
     @Test
-    void aRequestThatWasUnderWayWhenItsNodeFrozeIsAnsweredByAnother() {
-        CompletableFuture<TestNode> asked = new CompletableFuture<>();
+    void hedgesInFlightRequestWhenNodeFreezes() {
+        CompletableFuture<TestNode> selected = new CompletableFuture<>();
         nodes.forEach(node -> {
-            TestNode.Behaviour answering = node.answering();
-            node.behave((request, response) -> request.uri().equals("/held") && asked.complete(node)
+            TestNode.Behavior responding = node.responding();
+            node.setBehavior((request, response) -> request.uri().equals("/held") && selected.complete(node)
                     ? Mono.never()
-                    : answering.apply(request, response));
+                    : responding.apply(request, response));
         });
         CompletableFuture<HttpResponse<String>> held = gateway.client()
                 .sendAsync(HttpRequest.newBuilder(gateway.url("/held")).build(), HttpResponse.BodyHandlers.ofString())
                 .orTimeout(10, TimeUnit.SECONDS);
-        TestNode freezing = asked.join();
+        TestNode freezing = selected.join();
         for (int i = 0; i < nodes.size(); i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
-        freezing.behave(TestNode.hanging());
+        freezing.setBehavior(TestNode.hanging());
         assertThat(held.join().body()).doesNotStartWith(freezing.name()).endsWith(" GET /held");
     }
 
-    /** What users take to send something says nothing of the nodes. */
+    /** The time that clients take to upload says nothing about the nodes. */
     @Test
-    void slowUploadsDoNotMakeAnybodyWaitForANodeThatHangs() {
+    void slowUploadsDoNotIncreaseHedgeDelay() {
         nodes.forEach(node -> {
-            TestNode.Behaviour answering = node.answering();
-            node.behave((request, response) ->
-                    request.receive().then(Mono.defer(() -> Mono.from(answering.apply(request, response)))));
+            TestNode.Behavior responding = node.responding();
+            node.setBehavior((request, response) ->
+                    request.receive().then(Mono.defer(() -> Mono.from(responding.apply(request, response)))));
         });
-        List<CompletableFuture<HttpResponse<String>>> uploads = IntStream.range(0, ENOUGH_TO_KNOW_THE_CLUSTER)
+        List<CompletableFuture<HttpResponse<String>>> uploads = IntStream.range(0, WARM_UP_REQUESTS)
                 .mapToObj(number -> upload())
                 .toList();
         assertThat(uploads)
                 .allSatisfy(upload -> assertThat(upload.join().statusCode()).isEqualTo(200));
-        nodes.get(1).behave(slowly(nodes.get(1)));
+        nodes.get(1).setBehavior(slowly(nodes.get(1)));
         for (int i = 0; i < nodes.size(); i++) {
             assertThat(gateway.get("/").body()).doesNotStartWith("node-2");
         }
     }
 
-    /** Lasts twice as long as the answer of a slow node. */
+    /** Starts an upload that lasts twice as long as the response of a slow node. */
     private CompletableFuture<HttpResponse<String>> upload() {
         ByteBuffer part = ByteBuffer.wrap(new byte[] {'x'});
         Flux<ByteBuffer> parts =
@@ -119,58 +119,62 @@ class HedgingIT {
     }
 
     @Test
-    void aNodeThatHangsIsEjectedForIt() {
-        nodes.get(1).behave(TestNode.hanging());
+    void ejectsHangingNode() {
+        nodes.get(1).setBehavior(TestNode.hanging());
         await().until(() -> gateway.get("/").statusCode() == 200
-                && gateway.activity().of(new NodeId("node-2")).ejectedUntil().isPresent());
+                && gateway.activity()
+                        .nodeView(new NodeId("node-2"))
+                        .ejectedUntil()
+                        .isPresent());
     }
 
     @Test
-    void theSlowAnswerCountsWhenTheOtherNodeFails() {
-        nodes.forEach(node -> node.behave(TestNode.status(503)));
-        nodes.get(0).behave(slowly(nodes.get(0)));
+    void usesSlowResponseWhenHedgedAttemptFails() {
+        nodes.forEach(node -> node.setBehavior(TestNode.status(503)));
+        nodes.get(0).setBehavior(slowly(nodes.get(0)));
         for (int i = 0; i < 3; i++) {
             assertThat(gateway.get("/").body()).startsWith("node-1 ");
         }
     }
 
     @Test
-    void whatMayChangeSomethingIsAskedOnce() {
-        nodes.forEach(node -> node.behave(slowly(node)));
-        int before = TestNode.arrivals(nodes);
+    void doesNotHedgeUnsafeMethods() {
+        nodes.forEach(node -> node.setBehavior(slowly(node)));
+        int before = TestNode.requestCount(nodes);
         assertThat(gateway.send(HttpRequest.newBuilder(gateway.url("/order/1")).DELETE())
                         .statusCode())
                 .isEqualTo(200);
         assertThat(gateway.post("/order", "one").statusCode()).isEqualTo(200);
-        assertThat(TestNode.arrivals(nodes) - before).isEqualTo(2);
+        assertThat(TestNode.requestCount(nodes) - before).isEqualTo(2);
     }
 
     @Test
-    void nobodyIsAskedTwiceWhereTheClusterDoesNotWantIt() {
-        gateway.redeclare(Settings.patient(false));
-        nodes.forEach(node -> node.behave(slowly(node)));
-        int before = TestNode.arrivals(nodes);
+    void doesNotHedgeWhenDisabled() {
+        gateway.redeclare(TestSettings.withLongTimeouts(false));
+        nodes.forEach(node -> node.setBehavior(slowly(node)));
+        int before = TestNode.requestCount(nodes);
         assertThat(gateway.get("/").statusCode()).isEqualTo(200);
-        assertThat(TestNode.arrivals(nodes) - before).isEqualTo(1);
+        assertThat(TestNode.requestCount(nodes) - before).isEqualTo(1);
     }
 
-    private static TestNode.Behaviour slowly(TestNode node) {
-        return (request, response) -> Mono.delay(SLOW).thenMany(node.answering().apply(request, response));
+    private static TestNode.Behavior slowly(TestNode node) {
+        return (request, response) ->
+                Mono.delay(SLOW).thenMany(node.responding().apply(request, response));
     }
 
     /** A single-threaded server does not respond to the probe while it handles a request. */
     @Test
     void prefersFirstAttemptToErrorCausedByHedge() {
         AtomicBoolean consumed = new AtomicBoolean();
-        nodes.forEach(node -> node.behave((request, response) -> {
+        nodes.forEach(node -> node.setBehavior((request, response) -> {
             if (TestNode.isProbe(request)) {
                 return Mono.never();
             }
             return (consumed.getAndSet(true) ? TestNode.status(404) : slowly(node)).apply(request, response);
         }));
-        int before = TestNode.arrivals(nodes);
+        int before = TestNode.requestCount(nodes);
         assertThat(gateway.get("/token").statusCode()).isEqualTo(200);
-        assertThat(TestNode.arrivals(nodes) - before).isEqualTo(2);
+        assertThat(TestNode.requestCount(nodes) - before).isEqualTo(2);
         await().untilAsserted(() -> assertThat(gateway.outstanding(nodes)).isZero());
     }
 
@@ -188,9 +192,10 @@ class HedgingIT {
                 1,
                 1,
                 0.0);
-        gateway.redeclare(Settings.patient(true).change().check(check).build());
-        nodes.forEach(node -> node.behave(TestNode.status(404)));
-        nodes.getFirst().behave(TestNode.hanging());
+        gateway.redeclare(
+                TestSettings.withLongTimeouts(true).toBuilder().check(check).build());
+        nodes.forEach(node -> node.setBehavior(TestNode.status(404)));
+        nodes.getFirst().setBehavior(TestNode.hanging());
         for (int i = 0; i < nodes.size(); i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(404);
         }
@@ -199,8 +204,8 @@ class HedgingIT {
 
     @Test
     void hedgesAgainWhenSecondNodeIsAlsoUnresponsive() {
-        nodes.get(0).behave(TestNode.hanging());
-        nodes.get(1).behave(TestNode.hanging());
+        nodes.get(0).setBehavior(TestNode.hanging());
+        nodes.get(1).setBehavior(TestNode.hanging());
         for (int i = 0; i < nodes.size(); i++) {
             assertThat(gateway.get("/").body()).startsWith("node-3 ");
         }

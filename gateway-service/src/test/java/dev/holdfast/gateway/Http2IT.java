@@ -33,7 +33,7 @@ import reactor.netty.resources.ConnectionProvider;
 
 class Http2IT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final TestNode node = new TestNode("one");
 
@@ -45,14 +45,14 @@ class Http2IT {
     @SuppressWarnings("NullAway.Init") // Started before all tests.
     private static TestGateway gateway;
 
-    /** One for all: each that is made has connections of its own. */
-    @SuppressWarnings("NullAway.Init") // Made before all tests.
+    /** Shared by all tests, because each client instance has its own connections. */
+    @SuppressWarnings("NullAway.Init") // Created before all tests.
     private static HttpClient client;
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
-        gateway = TestGateway.start(folder);
-        gateway.declare(Settings.patient(false), List.of(node));
+    static void start(@TempDir Path directory) {
+        gateway = TestGateway.start(directory);
+        gateway.declare(TestSettings.withLongTimeouts(false), List.of(node));
         client = HttpClient.create(connections)
                 .protocol(HttpProtocol.H2C)
                 .baseUrl(gateway.url("").toString());
@@ -65,17 +65,19 @@ class Http2IT {
         node.close();
     }
 
-    private static void speak(NodeProtocol protocol) {
-        gateway.redeclare(Settings.patient(false).change().protocol(protocol).build());
+    private static void setNodeProtocol(NodeProtocol protocol) {
+        gateway.redeclare(TestSettings.withLongTimeouts(false).toBuilder()
+                .protocol(protocol)
+                .build());
     }
 
     @ParameterizedTest
     @EnumSource(
             value = NodeProtocol.class,
             names = {"HTTP1", "H2C"})
-    void passesRequestsAndAnswersOnInWhateverNodesSpeak(NodeProtocol protocol) {
-        speak(protocol);
-        node.behave((request, response) -> response.header(
+    void forwardsOverEitherNodeProtocol(NodeProtocol protocol) {
+        setNodeProtocol(protocol);
+        node.setBehavior((request, response) -> response.header(
                         "x-version", request.requestHeaders().contains("x-http2-scheme") ? "H2C" : "HTTP1")
                 .header("x-host", request.requestHeaders().get("Host"))
                 .send(request.receive().retain()));
@@ -83,10 +85,10 @@ class Http2IT {
         HttpHeaders head = Objects.requireNonNull(client.post()
                 .uri("/a")
                 .send(ByteBufFlux.fromInbound(Flux.just(body)))
-                .responseSingle((answer, content) -> content.asByteArray()
+                .responseSingle((received, content) -> content.asByteArray()
                         .doOnNext(echo -> assertThat(echo).isEqualTo(body))
-                        .thenReturn(answer.responseHeaders()))
-                .block(PATIENCE));
+                        .thenReturn(received.responseHeaders()))
+                .block(TIMEOUT));
         assertThat(head.get("x-version")).isEqualTo(protocol.name());
         assertThat(head.get("x-host"))
                 .isEqualTo("127.0.0.1:" + gateway.process().dataPort());
@@ -96,12 +98,12 @@ class Http2IT {
     @EnumSource(
             value = NodeProtocol.class,
             names = {"HTTP1", "H2C"})
-    void answersManyRequestsOfOneConnectionAtOnce(NodeProtocol protocol) {
-        speak(protocol);
-        node.behave((request, response) ->
+    void servesConcurrentStreamsOnOneConnection(NodeProtocol protocol) {
+        setNodeProtocol(protocol);
+        node.setBehavior((request, response) ->
                 response.sendString(Mono.just(request.uri()).delayElement(Duration.ofMillis(100))));
-        List<String> asked = IntStream.range(0, 50).mapToObj(i -> "/" + i).toList();
-        List<String> answers = Flux.fromIterable(asked)
+        List<String> requested = IntStream.range(0, 50).mapToObj(i -> "/" + i).toList();
+        List<String> responses = Flux.fromIterable(requested)
                 .flatMapSequential(
                         path -> client.get()
                                 .uri(path)
@@ -110,23 +112,23 @@ class Http2IT {
                                 .asString(),
                         50)
                 .collectList()
-                .block(PATIENCE);
-        assertThat(answers).isEqualTo(asked);
+                .block(TIMEOUT);
+        assertThat(responses).isEqualTo(requested);
     }
 
     @Test
-    void encodesWhatHttp1HasNoPlaceFor() {
-        speak(NodeProtocol.HTTP1);
-        AtomicReference<String> asked = new AtomicReference<>();
-        node.behave((request, response) -> {
-            asked.set(request.uri());
+    void encodesPathCharactersInvalidInHttp1() {
+        setNodeProtocol(NodeProtocol.HTTP1);
+        AtomicReference<String> requested = new AtomicReference<>();
+        node.setBehavior((request, response) -> {
+            requested.set(request.uri());
             return response.send();
         });
         try (RawHttp2Client client = new RawHttp2Client(gateway)) {
             assertThat(client.send(RawHttp2Client.get("shop", "/a HTTP/1.1"))).isEqualTo("200");
-            assertThat(asked).hasValue("/a%20HTTP/1.1");
+            assertThat(requested).hasValue("/a%20HTTP/1.1");
             assertThat(client.send(RawHttp2Client.get("shop", "/b/../%61"))).isEqualTo("200");
-            assertThat(asked).hasValue("/a");
+            assertThat(requested).hasValue("/a");
         }
     }
 
@@ -150,18 +152,18 @@ class Http2IT {
 
     @ParameterizedTest
     @MethodSource("malformed")
-    void refusesWhatNodesCouldMisunderstand(Http2Headers head) {
-        int before = node.arrivals();
+    void rejectsAmbiguousRequests(Http2Headers head) {
+        int before = node.requestCount();
         try (RawHttp2Client client = new RawHttp2Client(gateway)) {
             assertThat(client.send(head)).isEqualTo("PROTOCOL_ERROR");
         }
-        assertThat(node.arrivals()).isEqualTo(before);
+        assertThat(node.requestCount()).isEqualTo(before);
     }
 
     @Test
-    void staysWithHttp1WhenOnlyAHeaderAsksForMore() {
-        speak(NodeProtocol.HTTP1);
-        node.behave(node.answering());
+    void ignoresH2cUpgradeHeader() {
+        setNodeProtocol(NodeProtocol.HTTP1);
+        node.setBehavior(node.responding());
         try (RawClient client = new RawClient(gateway)) {
             client.send(RawClient.lines(
                     "GET /a HTTP/1.1",
@@ -170,15 +172,15 @@ class Http2IT {
                     "Upgrade: h2c",
                     "HTTP2-Settings: AAMAAABkAAQAoAAAAAIAAAAA",
                     ""));
-            assertThat(client.received()).startsWith("HTTP/1.1 200 ").endsWith("one GET /a");
+            assertThat(client.readAll()).startsWith("HTTP/1.1 200 ").endsWith("one GET /a");
         }
     }
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void resetsStreamWhoseBodyExceedsItsLengthWithoutLoggingAnError(CapturedOutput output) {
-        speak(NodeProtocol.HTTP1);
-        node.behave(TestNode.hanging());
+        setNodeProtocol(NodeProtocol.HTTP1);
+        node.setBehavior(TestNode.hanging());
         try (RawHttp2Client client = new RawHttp2Client(gateway)) {
             Http2Headers head = RawHttp2Client.get("shop", "/").method("POST").add("content-length", "1");
             assertThat(client.send(head, new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(new byte[4]), true)))

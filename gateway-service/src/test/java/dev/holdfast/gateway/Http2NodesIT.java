@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A node that is asked over HTTP/2 and makes use of all that this allows. There is no other that could be asked. */
+/** Tests a single HTTP/2 node that uses all that the protocol allows. There is no other node to retry on. */
 @Tag("system")
 class Http2NodesIT {
 
@@ -29,10 +29,13 @@ class Http2NodesIT {
     private TestGateway gateway;
 
     @BeforeEach
-    void start(@TempDir Path folder) {
-        gateway = TestGateway.start(folder, "--holdfast.gateway.upstream.max-idle=1h");
+    void start(@TempDir Path directory) {
+        gateway = TestGateway.start(directory, "--holdfast.gateway.upstream.max-idle=1h");
         gateway.declare(
-                Settings.patient(false).change().protocol(NodeProtocol.H2C).build(), List.of());
+                TestSettings.withLongTimeouts(false).toBuilder()
+                        .protocol(NodeProtocol.H2C)
+                        .build(),
+                List.of());
         gateway.addNode("raw", node.address());
     }
 
@@ -43,8 +46,8 @@ class Http2NodesIT {
     }
 
     @Test
-    void mayGiveHintsBeforeItsAnswer() {
-        node.answer(RawHttp2Node::okAfterHints);
+    void acceptsEarlyHintsBeforeResponse() {
+        node.respondWith(RawHttp2Node::okAfterHints);
         assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         assertThat(gateway.post("/", "a").statusCode()).isEqualTo(200);
     }
@@ -57,24 +60,24 @@ class Http2NodesIT {
 
     @ParameterizedTest
     @MethodSource("refusals")
-    void getsARequestAgainThatItHasRefusedUnseen(IntFunction<byte[]> refusal) {
+    void resendsRequestAfterRefusedStream(IntFunction<byte[]> refusal) {
         assertThat(gateway.post("/first", "").statusCode()).isEqualTo(200);
         AtomicBoolean refuses = new AtomicBoolean(true);
-        node.answer(stream -> refuses.getAndSet(false) ? refusal.apply(stream) : RawHttp2Node.ok(stream));
+        node.respondWith(stream -> refuses.getAndSet(false) ? refusal.apply(stream) : RawHttp2Node.ok(stream));
         assertThat(gateway.post("/second", "").statusCode()).isEqualTo(200);
         assertThat(node.requests()).isEqualTo(3);
         assertThat(gateway.activity().lastFailure(new NodeId("raw"))).isEmpty();
     }
 
-    /** So no node with a usual configuration closes one just when such a request sets out. */
+    /** This prevents a typically configured node from closing a connection just as a non-retryable request is sent. */
     @Test
-    void seesConnectionsForUnrepeatableRequestsClosedSoonAndOthersKept() {
-        gateway.get("/repeatable");
+    void closesIdleNonRetryableConnectionsEarlyAndRetainsOthers() {
+        gateway.get("/retryable");
         assertThat(node.connections()).isEqualTo(1);
-        gateway.post("/unrepeatable", "a");
+        gateway.post("/non-retryable", "a");
         assertThat(node.connections()).isEqualTo(2);
         await().atMost(Duration.ofSeconds(10)).until(() -> node.connections() == 1);
-        gateway.get("/repeatable");
+        gateway.get("/retryable");
         assertThat(node.connections()).isEqualTo(1);
     }
 }

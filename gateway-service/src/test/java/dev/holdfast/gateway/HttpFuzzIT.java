@@ -27,29 +27,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sends spoiled requests, each made from the seed and its own number alone, and on a connection of its own. Whatever they are, the
- * gateway answers or closes by itself, and what reaches the node is HTTP/1.1 by the letter.
+ * Sends mutated requests, each derived only from the seed and its number, and each on its own connection. The gateway
+ * must respond or close the connection, and the node must receive only strictly valid HTTP/1.1.
  */
 @Tag("system")
 class HttpFuzzIT {
 
-    /** Of each protocol. */
+    /** The number of requests per protocol. */
     private static final int REQUESTS = Integer.getInteger("holdfast.fuzz.requests", 3000);
 
     private static final long SEED = Long.getLong("holdfast.fuzz.seed", 1);
 
     private static final int CLIENTS = 64;
 
-    /** One client of so many falls silent after its request, and has to be waited for until the gateway's limits end that. */
-    private static final int SILENT = 10;
+    /** One in this many clients goes idle after its request, until the gateway's timeouts close the connection. */
+    private static final int IDLE_CLIENT_RATIO = 10;
 
-    /** The others ask for the end of the connection, wherever in a request the gateway takes them to be. */
-    private static final String LAST = "GET /last HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
+    /** The other clients send this to close the connection, whatever state the gateway's parser is in. */
+    private static final String CLOSING_REQUEST = "GET /last HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
 
-    /** Longer than the gateway waits for anything here: 30 s for the rest of a request that it has answered. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /** Longer than any gateway timeout here, of which the longest is 30 s for draining a request body. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private static final List<String> WHOLE = List.of(
+    private static final List<String> VALID_REQUESTS = List.of(
             "GET /a/b?c=d HTTP/1.1\r\nHost: h\r\nAccept: */*\r\n\r\n",
             "POST /a HTTP/1.1\r\nHost: h:80\r\nContent-Length: 11\r\nX: y\r\n\r\nhello world",
             "POST /a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n6;x=y\r\n world\r\n0\r\nX: y\r\n\r\n",
@@ -68,7 +68,7 @@ class HttpFuzzIT {
                     "",
                     ""));
 
-    private static final List<String> PIECES = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             "\r",
             "\n",
             "\r\n",
@@ -108,10 +108,15 @@ class HttpFuzzIT {
 
     private static final Pattern SUCCESS = Pattern.compile("HTTP/1\\.[01] 200 ");
 
-    /** Nothing, or an answer that is no failure of the gateway itself. */
-    private static final Pattern ANSWER = Pattern.compile("|HTTP/1\\.[01] (?!500)[1-5]\\d\\d .*", Pattern.DOTALL);
+    /** Matches no response, or a response that is not an internal error of the gateway. */
+    private static final Pattern ACCEPTABLE_RESPONSE =
+            Pattern.compile("|HTTP/1\\.[01] (?!500)[1-5]\\d\\d .*", Pattern.DOTALL);
 
-    /** @param head a name and a value in each line, with a space between */
+    /**
+     * An HTTP/2 request.
+     *
+     * @param head one header per line, with a space between the name and the value
+     */
     private record Http2Request(String head, String body) {
 
         static Http2Request of(String method, String path, String headers, String body) {
@@ -120,17 +125,17 @@ class HttpFuzzIT {
         }
     }
 
-    private static final List<Http2Request> WHOLE_HTTP2 = List.of(
+    private static final List<Http2Request> VALID_HTTP2_REQUESTS = List.of(
             Http2Request.of("GET", "/a/b?c=d", "accept */*\n", ""),
             Http2Request.of("POST", "/a", "content-length 11\nx y\n", "hello world"),
             Http2Request.of("PUT", "/a%20b", "expect 100-continue\nte trailers\n", "ok"),
             Http2Request.of("DELETE", "/{a}|b", "cookie a=b\ncookie c=d\ncontent-length 1\n", "x"),
             Http2Request.of("HEAD", "/", "host h\nforwarded for=\"[::1]\"\nx-forwarded-for 1.2.3.4\n", ""));
 
-    /** Stands for a line end within a name or a value. */
+    /** A placeholder for a line break within a header name or value. */
     private static final String LINE_END = "<end>";
 
-    private static final List<String> PIECES_HTTP2 = List.of(
+    private static final List<String> HTTP2_FRAGMENTS = List.of(
             LINE_END,
             LINE_END + LINE_END,
             LINE_END + "x: y",
@@ -162,41 +167,42 @@ class HttpFuzzIT {
             "x-http2-scheme https\n",
             "x-long " + "x".repeat(70_000) + "\n");
 
-    /** The answer's status, unless that is a failure of the gateway itself, or the error of a refusal. */
+    /** Matches a status other than 500, the error code of a stream reset, or a closed connection. */
     private static final Pattern OUTCOME = Pattern.compile("(?!500)[2-5]\\d\\d|[A-Z_]+|" + RawHttp2Client.CLOSED);
 
-    /** Sends a request of its own. */
+    /** Sends one generated request. */
     private interface Client {
 
-        /** Returns what is wrong with what became of it, or nothing. */
-        Optional<String> fault(TestGateway gateway, RandomGenerator random);
+        /** Returns a description of the unexpected outcome, or empty if the outcome is acceptable. */
+        Optional<String> findViolation(TestGateway gateway, RandomGenerator random);
     }
 
     @Test
-    void answersOrClosesWhateverComesAndPassesOnlyHttpOn(@TempDir Path folder) throws InterruptedException {
-        expectNoFault(
-                folder,
-                HttpFuzzIT::faultOverHttp1,
-                "--holdfast.gateway.limits.client-idle=1s",
-                "--holdfast.gateway.limits.body-idle=1s");
+    void handlesFuzzedHttp1RequestsAndForwardsOnlyValidHttp(@TempDir Path directory) throws InterruptedException {
+        assertNoViolations(
+                directory,
+                HttpFuzzIT::fuzzHttp1,
+                "--holdfast.gateway.limits.client-idle-timeout=1s",
+                "--holdfast.gateway.limits.body-idle-timeout=1s");
     }
 
     @Test
-    void doesSoOverHttp2(@TempDir Path folder) throws InterruptedException {
-        expectNoFault(folder, HttpFuzzIT::faultOverHttp2);
+    void handlesFuzzedHttp2RequestsAndForwardsOnlyValidHttp(@TempDir Path directory) throws InterruptedException {
+        assertNoViolations(directory, HttpFuzzIT::fuzzHttp2);
     }
 
-    private static void expectNoFault(Path folder, Client client, String... limits) throws InterruptedException {
+    private static void assertNoViolations(Path directory, Client client, String... limits)
+            throws InterruptedException {
         try (RawNode node = new RawNode();
-                TestGateway gateway = TestGateway.start(folder, limits)) {
-            gateway.declare(Settings.patient(false), List.of());
+                TestGateway gateway = TestGateway.start(directory, limits)) {
+            gateway.declare(TestSettings.withLongTimeouts(false), List.of());
             gateway.addNode("raw", node.address());
             AtomicInteger next = new AtomicInteger();
             Queue<String> faults = new ConcurrentLinkedQueue<>();
             List<Thread> clients = IntStream.range(0, CLIENTS)
                     .mapToObj(i -> Thread.ofVirtual().start(() -> {
                         for (int n = next.getAndIncrement(); n < REQUESTS; n = next.getAndIncrement()) {
-                            fault(client, gateway, n).ifPresent(faults::add);
+                            findViolation(client, gateway, n).ifPresent(faults::add);
                         }
                     }))
                     .toList();
@@ -204,44 +210,47 @@ class HttpFuzzIT {
                 thread.join();
             }
             assertThat(faults).as("seed %s", SEED).isEmpty();
-            assertThat(node.faults()).as("seed %s", SEED).isEmpty();
-            assertThat(node.count()).as("requests that reached the node").isGreaterThan(REQUESTS / 10);
+            assertThat(node.violations()).as("seed %s", SEED).isEmpty();
+            assertThat(node.requestCount()).as("requests that reached the node").isGreaterThan(REQUESTS / 10);
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
-            await().until(() -> gateway.activity().of(new NodeId("raw")).outstanding() == 0);
+            await().until(() -> gateway.activity().nodeView(new NodeId("raw")).outstanding() == 0);
         }
     }
 
-    private static Optional<String> fault(Client client, TestGateway gateway, int number) {
+    private static Optional<String> findViolation(Client client, TestGateway gateway, int number) {
         try {
-            return client.fault(gateway, new SplittableRandom(SEED * 1_000_003 + number))
-                    .map(fault -> "request " + number + " " + fault);
+            return client.findViolation(gateway, new SplittableRandom(SEED * 1_000_003 + number))
+                    .map(violation -> "request " + number + " " + violation);
         } catch (RuntimeException e) {
             return Optional.of("request " + number + " failed: " + e);
         }
     }
 
-    private static Optional<String> faultOverHttp1(TestGateway gateway, RandomGenerator random) {
-        String whole = one(random, WHOLE) + (random.nextInt(4) == 0 ? one(random, WHOLE) : "");
-        String request = spoiled(random, whole, "\r\n", PIECES);
-        String last = random.nextInt(SILENT) == 0 ? "" : LAST;
+    private static Optional<String> fuzzHttp1(TestGateway gateway, RandomGenerator random) {
+        String valid =
+                pickRandom(random, VALID_REQUESTS) + (random.nextInt(4) == 0 ? pickRandom(random, VALID_REQUESTS) : "");
+        String request = mutate(random, valid, "\r\n", FRAGMENTS);
+        String last = random.nextInt(IDLE_CLIENT_RATIO) == 0 ? "" : CLOSING_REQUEST;
         try (RawClient client = new RawClient(gateway)) {
-            String answer = client.exchange(request + last, PATIENCE);
-            boolean fine = request.equals(whole)
-                    ? SUCCESS.matcher(answer).find()
-                    : ANSWER.matcher(answer).matches();
-            return fine ? Optional.empty() : Optional.of("<" + request + last + "> was answered by <" + answer + ">");
+            String response = client.exchange(request + last, TIMEOUT);
+            boolean acceptable = request.equals(valid)
+                    ? SUCCESS.matcher(response).find()
+                    : ACCEPTABLE_RESPONSE.matcher(response).matches();
+            return acceptable
+                    ? Optional.empty()
+                    : Optional.of("<" + request + last + "> received the response <" + response + ">");
         }
     }
 
-    private static Optional<String> faultOverHttp2(TestGateway gateway, RandomGenerator random) {
-        Http2Request whole = one(random, WHOLE_HTTP2);
-        String head = spoiled(random, whole.head(), "\n", PIECES_HTTP2);
+    private static Optional<String> fuzzHttp2(TestGateway gateway, RandomGenerator random) {
+        Http2Request valid = pickRandom(random, VALID_HTTP2_REQUESTS);
+        String head = mutate(random, valid.head(), "\n", HTTP2_FRAGMENTS);
         try (RawHttp2Client client = new RawHttp2Client(gateway)) {
-            String outcome = client.send(headers(head), rest(random, whole.body()));
-            boolean fine = head.equals(whole.head())
+            String outcome = client.send(headers(head), bodyFrames(random, valid.body()));
+            boolean acceptable = head.equals(valid.head())
                     ? outcome.equals("200")
                     : OUTCOME.matcher(outcome).matches();
-            return fine ? Optional.empty() : Optional.of("<" + head + "> came to " + outcome);
+            return acceptable ? Optional.empty() : Optional.of("<" + head + "> resulted in " + outcome);
         }
     }
 
@@ -254,8 +263,8 @@ class HttpFuzzIT {
         return headers;
     }
 
-    /** The body, if there is any, and sometimes a trailer. */
-    private static Http2StreamFrame[] rest(RandomGenerator random, String body) {
+    /** Returns the frames of the body, if there is one, sometimes followed by a trailer. */
+    private static Http2StreamFrame[] bodyFrames(RandomGenerator random, String body) {
         if (body.isEmpty()) {
             return new Http2StreamFrame[0];
         }
@@ -267,9 +276,9 @@ class HttpFuzzIT {
                 : new Http2StreamFrame[] {data};
     }
 
-    /** Puts up to four faults into it. */
-    private static String spoiled(RandomGenerator random, String whole, String lineEnd, List<String> pieces) {
-        StringBuilder request = new StringBuilder(whole);
+    /** Applies up to four random mutations. */
+    private static String mutate(RandomGenerator random, String valid, String lineEnd, List<String> fragments) {
+        StringBuilder request = new StringBuilder(valid);
         for (int faults = random.nextInt(5); faults > 0; faults--) {
             int from = random.nextInt(request.length());
             int to = Math.min(request.length(), from + 1 + random.nextInt(8));
@@ -277,8 +286,8 @@ class HttpFuzzIT {
                 case 0 -> request.setCharAt(from, (char) random.nextInt(256));
                 case 1 -> request.delete(from, to);
                 case 2 -> request.insert(from, request.substring(from, to));
-                case 3 -> request.insert(lineStart(request, lineEnd, from), one(random, pieces));
-                default -> request.insert(from, one(random, pieces));
+                case 3 -> request.insert(lineStart(request, lineEnd, from), pickRandom(random, fragments));
+                default -> request.insert(from, pickRandom(random, fragments));
             }
         }
         return request.toString();
@@ -289,7 +298,7 @@ class HttpFuzzIT {
         return end < 0 ? from : end + lineEnd.length();
     }
 
-    private static <T> T one(RandomGenerator random, List<T> of) {
-        return of.get(random.nextInt(of.size()));
+    private static <T> T pickRandom(RandomGenerator random, List<T> options) {
+        return options.get(random.nextInt(options.size()));
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
-/** With LEAST_REQUEST, nodes that take long or fail get little. */
+/** Tests that LEAST_REQUEST sends few requests to slow or failing nodes. */
 class LatencyBalancingIT {
 
     private static final int REQUESTS = 60;
@@ -25,9 +25,9 @@ class LatencyBalancingIT {
     private TestGateway gateway;
 
     @BeforeEach
-    void start(@TempDir Path folder) {
-        gateway = TestGateway.start(folder);
-        gateway.declare(Settings.with(new Balancing(BalancingPolicy.LEAST_REQUEST, Optional.empty(), 50)), nodes);
+    void start(@TempDir Path directory) {
+        gateway = TestGateway.start(directory);
+        gateway.declare(TestSettings.with(new Balancing(BalancingPolicy.LEAST_REQUEST, Optional.empty(), 50)), nodes);
     }
 
     @AfterEach
@@ -37,25 +37,25 @@ class LatencyBalancingIT {
     }
 
     @Test
-    void aSlowNodeGetsFewRequests() {
+    void slowNodeReceivesFewRequests() {
         TestNode slow = nodes.getFirst();
-        slow.behave((request, response) ->
-                Mono.delay(Duration.ofMillis(400)).thenMany(slow.answering().apply(request, response)));
+        slow.setBehavior((request, response) ->
+                Mono.delay(Duration.ofMillis(400)).thenMany(slow.responding().apply(request, response)));
         for (int i = 0; i < REQUESTS; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
-        assertThat(slow.arrivals()).isLessThan(REQUESTS / nodes.size() / 2);
+        assertThat(slow.requestCount()).isLessThan(REQUESTS / nodes.size() / 2);
     }
 
     @Test
     @Tag("system")
-    void aNodeThatFailsQuicklyIsNotTakenForAQuickOne() {
+    void fastFailingNodeIsNotTreatedAsFast() {
         TestNode failing = nodes.getFirst();
-        failing.behave(TestNode.status(503));
+        failing.setBehavior(TestNode.status(503));
         for (int i = 0; i < REQUESTS; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }
-        // Five in a row would eject it.
-        assertThat(failing.arrivals()).isLessThan(5);
+        // Five consecutive failures would eject the node.
+        assertThat(failing.requestCount()).isLessThan(5);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
-/** Copies of requests to the cluster shop, as the nodes of shop-next see them. */
+/** Tests the mirroring of requests from cluster shop to cluster shop-next. */
 class MirrorIT {
 
     private static final ClusterId NEXT = new ClusterId("shop-next");
@@ -32,28 +32,28 @@ class MirrorIT {
     private final List<TestNode> nodes = List.of(new TestNode("node-1"));
     private final List<TestNode> next = List.of(new TestNode("next-1"), new TestNode("next-2"));
 
-    /** By path: whose copy it was, and its body. */
+    /** The source cluster and the body of each mirrored request, by path. */
     private final Map<String, String> copies = new ConcurrentHashMap<>();
 
     private TestGateway gateway;
 
     @BeforeEach
-    void start(@TempDir Path folder) {
-        // A body that a node doesn't want to the end is not copied.
-        nodes.forEach(node -> node.behave((request, response) -> request.receive()
+    void start(@TempDir Path directory) {
+        // A body is mirrored only if the node reads it completely.
+        nodes.forEach(node -> node.setBehavior((request, response) -> request.receive()
                 .then(response.sendString(Mono.just("node-1 " + request.method()))
                         .then())));
-        gateway = TestGateway.start(folder);
-        gateway.declare(mirrored(Settings.fast(), NEXT), nodes);
-        // It would copy back what it gets, if that was ever done with copies.
-        gateway.declare(NEXT, mirrored(Settings.withoutRoutes(), TestGateway.SHOP), next);
-        next.forEach(node -> node.behave((request, response) -> request.receive()
+        gateway = TestGateway.start(directory);
+        gateway.declare(mirrored(TestSettings.fast(), NEXT), nodes);
+        // This cluster would mirror requests back if mirrored requests were mirrored again.
+        gateway.declare(NEXT, mirrored(TestSettings.withoutRoutes(), TestGateway.SHOP), next);
+        next.forEach(node -> node.setBehavior((request, response) -> request.receive()
                 .aggregate()
                 .asString()
                 .defaultIfEmpty("")
                 .flatMap(body -> {
                     copies.put(request.uri(), request.requestHeaders().get("X-Holdfast-Mirror-Of") + ": " + body);
-                    return response.sendString(Mono.just("seen by nobody")).then();
+                    return response.sendString(Mono.just("discarded")).then();
                 })));
     }
 
@@ -65,11 +65,11 @@ class MirrorIT {
     }
 
     private static ClusterSettings mirrored(ClusterSettings settings, ClusterId cluster) {
-        return Settings.with(settings, Optional.empty(), Optional.of(new MirrorSettings(cluster, 100)));
+        return TestSettings.with(settings, Optional.empty(), Optional.of(new MirrorSettings(cluster, 100)));
     }
 
     @Test
-    void theOtherClusterGetsMarkedCopiesAndNobodySeesItsAnswers() {
+    void sendsMarkedCopiesAndDiscardsTheirResponses() {
         assertThat(gateway.get("/a?b=c").body()).startsWith("node-1 GET");
         assertThat(gateway.post("/order", "two apples").body()).startsWith("node-1 POST");
         assertThat(gateway.post("/upload", "x".repeat(300_000)).body()).startsWith("node-1 POST");
@@ -80,18 +80,17 @@ class MirrorIT {
                 .containsEntry("/order", "shop: two apples")
                 .doesNotContainKey("/upload");
         await().untilAsserted(() -> assertThat(gateway.outstanding(next)).isZero());
-        assertThat(TestNode.arrivals(nodes)).isEqualTo(4);
+        assertThat(TestNode.requestCount(nodes)).isEqualTo(4);
     }
 
-    /** They are for the nodes of the one cluster, and for its users. */
+    /** Labels and rate limits apply only to the source cluster's nodes and clients. */
     @Test
-    void whatARouteSaysOfItsOwnClusterIsNoMatterForCopies() {
+    void routeSettingsDoNotApplyToMirroredRequests() {
         RateLimit three = new RateLimit(3, Duration.ofHours(1), 3, Optional.empty());
-        gateway.redeclare(mirrored(Settings.fast(), NEXT)
-                .change()
+        gateway.redeclare(mirrored(TestSettings.fast(), NEXT).toBuilder()
                 .routes(List.of(new Route("*", "/", Map.of("version", "v1"), Priority.NORMAL, Optional.of(three))))
                 .build());
-        gateway.label(nodes.getFirst(), Map.of("version", "v1"));
+        gateway.setLabels(nodes.getFirst(), Map.of("version", "v1"));
         for (int i = 0; i < 3; i++) {
             assertThat(gateway.get("/" + i).statusCode()).isEqualTo(200);
         }
@@ -100,14 +99,14 @@ class MirrorIT {
     }
 
     @Test
-    void usersDoNotNoticeAMirrorThatHangsOrFailsAndItsNodesAreAskedOnceOnly() {
-        next.forEach(node -> node.behave(TestNode.status(503)));
+    void mirrorFailuresDoNotAffectClientsAndAreNotRetried() {
+        next.forEach(node -> node.setBehavior(TestNode.status(503)));
         assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         await().until(() -> next.stream()
                 .anyMatch(node ->
                         gateway.activity().lastFailure(new NodeId(node.name())).isPresent()));
-        assertThat(TestNode.arrivals(next)).isEqualTo(1);
-        next.forEach(node -> node.behave(TestNode.hanging()));
+        assertThat(TestNode.requestCount(next)).isEqualTo(1);
+        next.forEach(node -> node.setBehavior(TestNode.hanging()));
         for (int i = 0; i < 10; i++) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(200);
         }

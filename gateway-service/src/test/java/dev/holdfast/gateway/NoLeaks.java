@@ -13,23 +13,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Fails the test class after which Netty finds a buffer that nobody has released. One that ran before it may be to blame. */
+/** Fails a test class if Netty then detects an unreleased buffer. An earlier test class may have caused the leak. */
 public final class NoLeaks implements AfterAllCallback {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
 
     private static final AtomicBoolean ALLOCATED = new AtomicBoolean();
 
-    /** Made before any test class is used: what has a detector already keeps it. */
+    /** Must run before any test class is loaded, because existing leak detectors are not replaced. */
     public NoLeaks() {
         // Track every buffer and where it was allocated, but do not take a stack trace on each access.
         System.getProperties().putIfAbsent("io.netty.leakDetection.targetRecords", "0");
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
         ResourceLeakDetectorFactory.setResourceLeakDetectorFactory(new ResourceLeakDetectorFactory() {
             @Override
-            @SuppressWarnings("deprecation") // Netty's other methods lead to this one.
+            @SuppressWarnings("deprecation") // Netty's other factory methods delegate to this one.
             public <T> ResourceLeakDetector<T> newResourceLeakDetector(
                     Class<T> resource, int samplingInterval, long maxActive) {
                 ResourceLeakDetector<T> detector = new ResourceLeakDetector<>(resource, samplingInterval) {
@@ -50,7 +50,7 @@ public final class NoLeaks implements AfterAllCallback {
         if (!ALLOCATED.get()) {
             return; // Full collections take longer than most test classes that use no buffer.
         }
-        // What the first collection finds has been told by the end of the second.
+        // The leaks found by the first collection have been reported by the end of the second.
         collectGarbage();
         collectGarbage();
         ByteBufAllocator.DEFAULT.buffer(1).release();
@@ -58,7 +58,7 @@ public final class NoLeaks implements AfterAllCallback {
         List<String> found = List.copyOf(LEAKS);
         LEAKS.clear();
         if (!found.isEmpty()) {
-            throw new AssertionError(found.size() + " leaks, the first of " + found.getFirst());
+            throw new AssertionError("Detected " + found.size() + " buffer leaks; the first is " + found.getFirst());
         }
     }
 
@@ -66,8 +66,8 @@ public final class NoLeaks implements AfterAllCallback {
         ReferenceQueue<Object> collected = new ReferenceQueue<>();
         WeakReference<Object> garbage = new WeakReference<>(new Object(), collected);
         System.gc();
-        if (!garbage.equals(collected.remove(PATIENCE.toMillis()))) {
-            throw new AssertionError("no garbage is collected");
+        if (!garbage.equals(collected.remove(TIMEOUT.toMillis()))) {
+            throw new AssertionError("Garbage collection did not run within " + TIMEOUT);
         }
     }
 }

@@ -9,10 +9,10 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** A client that sends what no decent one would. */
+/** A socket client that can send arbitrary bytes, including invalid HTTP. */
 final class RawClient implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket;
 
@@ -20,7 +20,11 @@ final class RawClient implements AutoCloseable {
         this(gateway, "127.0.0.1");
     }
 
-    /** @param from an address of this machine, of which it has many: all that begin with 127 */
+    /**
+     * Connects to the gateway.
+     *
+     * @param from the local address, which can be any in 127.0.0.0/8
+     */
     RawClient(TestGateway gateway, String from) {
         this(gateway.process().dataPort(), from);
     }
@@ -28,18 +32,18 @@ final class RawClient implements AutoCloseable {
     RawClient(int port, String from) {
         try {
             socket = new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.ofLiteral(from), 0);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Each of them with its end. */
+    /** Terminates each line with CRLF. */
     static String lines(String... lines) {
         return String.join("\r\n", lines) + "\r\n";
     }
 
-    /** @param text one byte for each character */
+    /** Sends the text, one byte per character. */
     RawClient send(String text) {
         try {
             socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
@@ -49,13 +53,13 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** What comes up to the first empty line, that included. */
-    String receivedHead() {
-        return receivedUntil("\r\n\r\n");
+    /** Reads up to and including the first empty line. */
+    String readHead() {
+        return readUntil("\r\n\r\n");
     }
 
-    /** What comes up to this, that included. */
-    String receivedUntil(String end) {
+    /** Reads up to and including the delimiter. */
+    String readUntil(String end) {
         try {
             StringBuilder received = new StringBuilder();
             while (received.lastIndexOf(end) < 0) {
@@ -71,8 +75,8 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** Tells the other side that nothing more will come. */
-    void endSending() {
+    /** Half-closes the connection. */
+    void shutdownOutput() {
         try {
             socket.shutdownOutput();
         } catch (IOException e) {
@@ -80,32 +84,28 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends this, and no more.
-     *
-     * @return all that came until the other side closed the connection; when it doesn't, and nothing more comes for so long, that is
-     *     an error
-     */
-    String exchange(String text, Duration patience) {
-        StringBuilder answer = new StringBuilder();
+    /** Sends the text, and reads until the peer closes the connection. Fails if a read times out first. */
+    String exchange(String text, Duration timeout) {
+        StringBuilder response = new StringBuilder();
         try {
-            socket.setSoTimeout((int) patience.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
             send(text);
             byte[] part = new byte[8192];
             InputStream in = socket.getInputStream();
             for (int bytes = in.read(part); bytes >= 0; bytes = in.read(part)) {
-                answer.append(new String(part, 0, bytes, StandardCharsets.ISO_8859_1));
+                response.append(new String(part, 0, bytes, StandardCharsets.ISO_8859_1));
             }
         } catch (SocketTimeoutException hanging) {
-            throw new UncheckedIOException("<" + text + "> came to <" + answer + "> and no end", hanging);
+            throw new UncheckedIOException(
+                    "The connection stayed open after request <" + text + "> and response <" + response + ">", hanging);
         } catch (IOException | UncheckedIOException reset) {
-            // Bytes that the gateway did not read any more make a reset of its closing.
+            // If the gateway closes the connection with unread input, the client sees a reset.
         }
-        return answer.toString();
+        return response.toString();
     }
 
-    /** All that comes until the other side closes the connection. */
-    String received() {
+    /** Reads until the peer closes the connection. */
+    String readAll() {
         try {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

@@ -27,13 +27,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A client of HTTP/2 that sends what no decent one would. */
+/** An HTTP/2 client that can send invalid requests. */
 final class RawHttp2Client implements AutoCloseable {
 
-    /** What becomes of a request whose connection is closed. */
+    /** The outcome of a request whose connection was closed. */
     static final String CLOSED = "closed";
 
-    private static final int PATIENCE_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
 
     private static final EventLoopGroup THREAD = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("raw-http2-client", true), NioIoHandler.newFactory());
@@ -65,7 +65,7 @@ final class RawHttp2Client implements AutoCloseable {
                 .channel();
     }
 
-    /** A head with the members that a request needs, which isn't checked. */
+    /** Returns the required pseudo-headers of a GET request, without validation. */
     static Http2Headers get(String authority, String path) {
         return new DefaultHttp2Headers(false)
                 .method("GET")
@@ -77,13 +77,13 @@ final class RawHttp2Client implements AutoCloseable {
     /**
      * Sends a request.
      *
-     * @param rest what comes after its head; the last of it has to end the request
-     * @return the answer's status, the error that the request was refused with, {@link #CLOSED}, or "no answer" after 10 s
+     * @param rest the frames after the headers; the last one must end the stream
+     * @return the response status, the error code of a stream reset, {@link #CLOSED}, or "no response" after 10 s
      */
     String send(Http2Headers head, Http2StreamFrame... rest) {
-        CompletableFuture<String> answer = new CompletableFuture<>();
+        CompletableFuture<String> outcome = new CompletableFuture<>();
         Channel request = new Http2StreamChannelBootstrap(connection)
-                .handler(new Outcome(answer))
+                .handler(new OutcomeHandler(outcome))
                 .open()
                 .syncUninterruptibly()
                 .getNow();
@@ -92,7 +92,7 @@ final class RawHttp2Client implements AutoCloseable {
             var _ = request.write(frame);
         }
         request.flush();
-        return answer.completeOnTimeout("no answer", PATIENCE_SECONDS, TimeUnit.SECONDS)
+        return outcome.completeOnTimeout("no response", TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -109,24 +109,24 @@ final class RawHttp2Client implements AutoCloseable {
         }
     }
 
-    private static final class Outcome extends ChannelInboundHandlerAdapter {
+    private static final class OutcomeHandler extends ChannelInboundHandlerAdapter {
 
-        private final CompletableFuture<String> answer;
+        private final CompletableFuture<String> outcome;
 
-        Outcome(CompletableFuture<String> answer) {
-            this.answer = answer;
+        OutcomeHandler(CompletableFuture<String> outcome) {
+            this.outcome = outcome;
         }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
-            if (message instanceof Http2HeadersFrame answered
-                    && isFinal(answered.headers().status())) {
-                answer.complete(answered.headers().status().toString());
+            if (message instanceof Http2HeadersFrame frame
+                    && isFinal(frame.headers().status())) {
+                outcome.complete(frame.headers().status().toString());
             }
             ReferenceCountUtil.release(message);
         }
 
-        /** Neither of an interim answer nor, without any, of trailers. */
+        /** Excludes interim responses, and trailers, which have no status. */
         private static boolean isFinal(@Nullable CharSequence status) {
             return status != null && status.charAt(0) != '1';
         }
@@ -134,14 +134,14 @@ final class RawHttp2Client implements AutoCloseable {
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof Http2ResetFrame reset) {
-                answer.complete(Http2Error.valueOf(reset.errorCode()).name());
+                outcome.complete(Http2Error.valueOf(reset.errorCode()).name());
             }
             ReferenceCountUtil.release(event);
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            answer.complete(CLOSED);
+            outcome.complete(CLOSED);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
-/** A node that speaks HTTP/2 frame by frame, and can so answer what no decent one would. It doesn't look at what it is asked. */
+/** A node that writes raw HTTP/2 frames, so that it can send unusual responses. It ignores the content of requests. */
 final class RawHttp2Node implements AutoCloseable {
 
     private static final int PREFACE_BYTES = 24;
@@ -34,7 +34,7 @@ final class RawHttp2Node implements AutoCloseable {
     private final ServerSocket server;
     private final AtomicInteger requests = new AtomicInteger();
     private final Queue<Socket> connections = new ConcurrentLinkedQueue<>();
-    private volatile IntFunction<byte[]> behaviour = RawHttp2Node::ok;
+    private volatile IntFunction<byte[]> behavior = RawHttp2Node::ok;
 
     RawHttp2Node() {
         try {
@@ -49,42 +49,46 @@ final class RawHttp2Node implements AutoCloseable {
         return new Endpoint("127.0.0.1", server.getLocalPort());
     }
 
-    /** Complete ones that have come. */
+    /** Returns the number of complete requests received. */
     int requests() {
         return requests.get();
     }
 
-    /** Those that are open. */
+    /** Returns the number of open connections. */
     int connections() {
         return connections.size();
     }
 
-    /** @param answers the frames for a request, by the number of its stream */
-    void answer(IntFunction<byte[]> answers) {
-        behaviour = answers;
+    /**
+     * Sets the node's behavior.
+     *
+     * @param responder returns the response frames for a stream ID
+     */
+    void respondWith(IntFunction<byte[]> responder) {
+        behavior = responder;
     }
 
-    /** Status 200 and no body. */
+    /** Returns a 200 response without a body. */
     static byte[] ok(int stream) {
         return frame(HEADERS, END_STREAM | END_HEADERS, stream, (byte) 0x88);
     }
 
-    /** The same after a head with status 103, which is no answer yet. */
+    /** Returns a 103 interim response, followed by a 200 response. */
     static byte[] okAfterHints(int stream) {
         byte[] hints = frame(HEADERS, END_HEADERS, stream, (byte) 0x08, (byte) 3, (byte) '1', (byte) '0', (byte) '3');
-        byte[] answer = ok(stream);
-        return ByteBuffer.allocate(hints.length + answer.length)
+        byte[] response = ok(stream);
+        return ByteBuffer.allocate(hints.length + response.length)
                 .put(hints)
-                .put(answer)
+                .put(response)
                 .array();
     }
 
-    /** Refuses this one request. */
+    /** Returns a frame that refuses this stream. */
     static byte[] refused(int stream) {
         return frame(RESET, 0, stream, (byte) 0, (byte) 0, (byte) 0, REFUSED_STREAM);
     }
 
-    /** Takes no more requests on the connection, and of those that have come none from this one on. */
+    /** Returns a GOAWAY frame that refuses this stream and all later ones. */
     static byte[] goAway(int stream) {
         int last = stream - 2;
         return frame(GO_AWAY, 0, 0, ByteBuffer.allocate(8).putInt(last).array());
@@ -123,8 +127,8 @@ final class RawHttp2Node implements AutoCloseable {
                 in.skipNBytes(lengthAndType >>> 8);
                 connection.getOutputStream().write(reply(lengthAndType & 0xff, flags, stream));
             }
-        } catch (IOException gone) {
-            // The gateway closes its connections when it doesn't need them any more.
+        } catch (IOException closed) {
+            // The gateway closes connections that it no longer needs.
         } finally {
             connections.remove(connection);
         }
@@ -133,7 +137,7 @@ final class RawHttp2Node implements AutoCloseable {
     private byte[] reply(int type, int flags, int stream) {
         if ((type == HEADERS || type == DATA) && (flags & END_STREAM) != 0) {
             requests.incrementAndGet();
-            return behaviour.apply(stream);
+            return behavior.apply(stream);
         }
         boolean settings = type == SETTINGS && (flags & ACKNOWLEDGED) == 0;
         return settings ? frame(SETTINGS, ACKNOWLEDGED, 0) : new byte[0];

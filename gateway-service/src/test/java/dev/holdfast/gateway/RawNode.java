@@ -17,8 +17,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A node that takes RFC 9112 by the letter. It remembers every request as it came, and apart from them whatever is no
- * request.
+ * A node that enforces RFC 9112 strictly. It records every request as received, and records invalid input separately.
  */
 final class RawNode implements AutoCloseable {
 
@@ -31,7 +30,7 @@ final class RawNode implements AutoCloseable {
 
     private static final Pattern CHUNK_SIZE = Pattern.compile("[0-9a-fA-F]{1,8}");
 
-    /** One byte for each character. */
+    /** A received request, with one character per byte. */
     record Request(String head, String body) {
 
         String line() {
@@ -51,14 +50,18 @@ final class RawNode implements AutoCloseable {
         }
     }
 
-    /** @param thenClose ends the connection, its sending side first */
-    record Answer(String text, boolean thenClose) {}
+    /**
+     * A raw response.
+     *
+     * @param thenClose whether to half-close and then close the connection afterward
+     */
+    record Response(String text, boolean thenClose) {}
 
     private final ServerSocket server;
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-    private final Queue<String> faults = new ConcurrentLinkedQueue<>();
+    private final Queue<String> violations = new ConcurrentLinkedQueue<>();
     private final Queue<Socket> connections = new ConcurrentLinkedQueue<>();
-    private volatile Function<Request, Answer> behaviour = RawNode::ok;
+    private volatile Function<Request, Response> behavior = RawNode::ok;
 
     RawNode() {
         try {
@@ -73,43 +76,43 @@ final class RawNode implements AutoCloseable {
         return new Endpoint("127.0.0.1", server.getLocalPort());
     }
 
-    /** Complete ones, in the order in which they came. */
+    /** Returns the complete requests in order of arrival. */
     List<Request> requests() {
         return List.copyOf(requests);
     }
 
-    /** What came and is no HTTP/1.1. */
-    List<String> faults() {
-        return List.copyOf(faults);
+    /** Returns descriptions of the input that was not valid HTTP/1.1. */
+    List<String> violations() {
+        return List.copyOf(violations);
     }
 
-    /** Complete requests. */
-    int count() {
+    /** Returns the number of complete requests. */
+    int requestCount() {
         return requests.size();
     }
 
-    /** Those that are open. */
+    /** Returns the number of open connections. */
     int connections() {
         return connections.size();
     }
 
-    void forget() {
+    void reset() {
         requests.clear();
-        faults.clear();
-        behaviour = RawNode::ok;
+        violations.clear();
+        behavior = RawNode::ok;
     }
 
-    void answer(Function<Request, Answer> answers) {
-        behaviour = answers;
+    void respondWith(Function<Request, Response> responder) {
+        behavior = responder;
     }
 
-    void answer(String text) {
-        behaviour = request -> new Answer(text, false);
+    void respondWith(String text) {
+        behavior = request -> new Response(text, false);
     }
 
-    private static Answer ok(Request request) {
+    private static Response ok(Request request) {
         String body = request.method().equals("HEAD") ? "" : "ok";
-        return new Answer("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n" + body, false);
+        return new Response("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n" + body, false);
     }
 
     private void listen() {
@@ -127,19 +130,19 @@ final class RawNode implements AutoCloseable {
     private void serve(Socket connection) {
         try (connection) {
             InputStream in = new BufferedInputStream(connection.getInputStream());
-            Answer answer = new Answer("", false);
-            while (!answer.thenClose()) {
+            Response response = new Response("", false);
+            while (!response.thenClose()) {
                 Request request = read(in);
                 requests.add(request);
-                answer = behaviour.apply(request);
-                connection.getOutputStream().write(answer.text().getBytes(StandardCharsets.ISO_8859_1));
+                response = behavior.apply(request);
+                connection.getOutputStream().write(response.text().getBytes(StandardCharsets.ISO_8859_1));
             }
             connection.shutdownOutput();
             in.skipNBytes(Long.MAX_VALUE);
         } catch (MalformedException e) {
-            faults.add(e.getMessage());
-        } catch (IOException gone) {
-            // The gateway closes connections whose requests were given up.
+            violations.add(e.getMessage());
+        } catch (IOException closed) {
+            // The gateway closes the connections of abandoned requests.
         } finally {
             connections.remove(connection);
         }
@@ -147,43 +150,43 @@ final class RawNode implements AutoCloseable {
 
     private static Request read(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
-        for (String line = line(in); !line.isEmpty(); line = line(in)) {
+        for (String line = readLine(in); !line.isEmpty(); line = readLine(in)) {
             Pattern pattern = head.isEmpty() ? REQUEST_LINE : HEADER;
-            require(pattern.matcher(line).matches(), "<" + line + "> after\n" + head);
+            require(pattern.matcher(line).matches(), "invalid line <" + line + "> after\n" + head);
             head.append(line).append("\r\n");
         }
         Request request = new Request(head.toString(), "");
-        require(request.header("Host").size() == 1, "one Host in\n" + head);
+        require(request.header("Host").size() == 1, "expected one Host header in\n" + head);
         List<String> lengths = request.header("Content-Length");
         List<String> codings = request.header("Transfer-Encoding");
-        require(lengths.size() + codings.size() <= 1, "one length in\n" + head);
+        require(lengths.size() + codings.size() <= 1, "expected at most one framing header in\n" + head);
         if (!codings.isEmpty()) {
-            require(codings.getFirst().equals("chunked"), "chunked in\n" + head);
-            return new Request(request.head(), chunks(in));
+            require(codings.getFirst().equals("chunked"), "expected chunked encoding in\n" + head);
+            return new Request(request.head(), readChunks(in));
         }
         return lengths.isEmpty()
                 ? request
-                : new Request(request.head(), bytes(in, Integer.parseInt(lengths.getFirst())));
+                : new Request(request.head(), readBytes(in, Integer.parseInt(lengths.getFirst())));
     }
 
-    private static String chunks(InputStream in) throws IOException {
+    private static String readChunks(InputStream in) throws IOException {
         StringBuilder body = new StringBuilder();
         while (true) {
-            String size = line(in);
-            require(CHUNK_SIZE.matcher(size).matches(), "a chunk's size, not " + size);
+            String size = readLine(in);
+            require(CHUNK_SIZE.matcher(size).matches(), "invalid chunk size: " + size);
             int bytes = Integer.parseInt(size, 16);
             if (bytes == 0) {
-                for (String trailer = line(in); !trailer.isEmpty(); trailer = line(in)) {
-                    require(HEADER.matcher(trailer).matches(), "a trailer, not " + trailer);
+                for (String trailer = readLine(in); !trailer.isEmpty(); trailer = readLine(in)) {
+                    require(HEADER.matcher(trailer).matches(), "invalid trailer: " + trailer);
                 }
                 return body.toString();
             }
-            body.append(bytes(in, bytes));
-            require(line(in).isEmpty(), "a chunk's end");
+            body.append(readBytes(in, bytes));
+            require(readLine(in).isEmpty(), "expected CRLF after a chunk");
         }
     }
 
-    private static String bytes(InputStream in, int count) throws IOException {
+    private static String readBytes(InputStream in, int count) throws IOException {
         byte[] bytes = in.readNBytes(count);
         if (bytes.length < count) {
             throw new IOException("the connection was closed");
@@ -191,7 +194,7 @@ final class RawNode implements AutoCloseable {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\r'; next = in.read()) {
             if (next < 0) {
@@ -204,9 +207,9 @@ final class RawNode implements AutoCloseable {
         return line.toString(StandardCharsets.ISO_8859_1);
     }
 
-    private static void require(boolean fine, String wanted) throws MalformedException {
-        if (!fine) {
-            throw new MalformedException(wanted);
+    private static void require(boolean valid, String message) throws MalformedException {
+        if (!valid) {
+            throw new MalformedException(message);
         }
     }
 

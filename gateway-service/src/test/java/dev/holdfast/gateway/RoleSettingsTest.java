@@ -14,22 +14,22 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class RoleSettingsTest {
 
     @Test
-    void isRegionalUnlessItIsToldOtherwise() {
-        assertThat(bound(Map.of())).isEqualTo(new RoleSettings(Role.REGIONAL, ""));
-        assertThat(bound(Map.of("holdfast.gateway.role", "GLOBAL", "holdfast.gateway.regional-gateways", "gateways")))
+    void defaultsToRegional() {
+        assertThat(bind(Map.of())).isEqualTo(new RoleSettings(Role.REGIONAL, ""));
+        assertThat(bind(Map.of("holdfast.gateway.role", "GLOBAL", "holdfast.gateway.regional-gateways", "gateways")))
                 .isEqualTo(new RoleSettings(Role.GLOBAL, "gateways"));
     }
 
     @ParameterizedTest
     @CsvSource({"GLOBAL, ''", "REGIONAL, gateways", "GLOBAL, Gate ways"})
-    void refusesARoleThatLeadsNowhere(String role, String gateways) {
+    void rejectsInvalidRegionalGatewaysForRole(String role, String gateways) {
         assertThatThrownBy(() ->
-                        bound(Map.of("holdfast.gateway.role", role, "holdfast.gateway.regional-gateways", gateways)))
+                        bind(Map.of("holdfast.gateway.role", role, "holdfast.gateway.regional-gateways", gateways)))
                 .rootCause()
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static RoleSettings bound(Map<String, String> properties) {
+    private static RoleSettings bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties))
                 .bindOrCreate("holdfast.gateway", RoleSettings.class);
     }

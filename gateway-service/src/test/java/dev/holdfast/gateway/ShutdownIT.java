@@ -27,15 +27,15 @@ class ShutdownIT {
             "");
 
     @Test
-    void asksClientsToReconnectDuringTheShutdownDelay(@TempDir Path folder) throws Exception {
+    void asksClientsToReconnectDuringTheShutdownDelay(@TempDir Path directory) throws Exception {
         try (TestNode node = new TestNode("one")) {
-            TestGateway gateway = TestGateway.start(folder, "--holdfast.gateway.shutdown-delay=1h");
+            TestGateway gateway = TestGateway.start(directory, "--holdfast.gateway.shutdown-delay=1h");
             // The test ends the delay by interrupting this thread.
             Thread shutdown = Thread.ofPlatform().unstarted(gateway::close);
             try (RawClient http1 = new RawClient(gateway);
                     RawHttp2Client http2 = new RawHttp2Client(gateway)) {
-                gateway.declare(Settings.patient(false), List.of(node));
-                assertThat(http1.send(GET).receivedUntil("one GET /")).doesNotContainIgnoringCase("close");
+                gateway.declare(TestSettings.withLongTimeouts(false), List.of(node));
+                assertThat(http1.send(GET).readUntil("one GET /")).doesNotContainIgnoringCase("close");
                 assertThat(http2.send(RawHttp2Client.get("shop", "/"))).isEqualTo("200");
                 assertThat(readiness(gateway).statusCode()).isEqualTo(200);
                 assertThat(http2.goAway()).isNotDone();
@@ -45,7 +45,7 @@ class ShutdownIT {
 
                 assertThat(readiness(gateway).headers().firstValue("connection"))
                         .hasValue("close");
-                assertThat(http1.send(GET).received())
+                assertThat(http1.send(GET).readAll())
                         .contains("HTTP/1.1 200", "one GET /")
                         .containsIgnoringCase("connection: close");
                 assertThat(http2.send(RawHttp2Client.get("shop", "/"))).isEqualTo("200");
@@ -66,9 +66,9 @@ class ShutdownIT {
 
     private static void assertServesNewConnections(TestGateway gateway, TestNode node) {
         assertThat(gateway.post("/", "body").statusCode()).isEqualTo(200);
-        node.behave((request, response) -> response.sendWebsocket((in, out) -> out.neverComplete()));
+        node.setBehavior((request, response) -> response.sendWebsocket((in, out) -> out.neverComplete()));
         try (RawClient client = new RawClient(gateway)) {
-            assertThat(client.send(WEBSOCKET_HANDSHAKE).receivedHead())
+            assertThat(client.send(WEBSOCKET_HANDSHAKE).readHead())
                     .startsWith("HTTP/1.1 101")
                     .containsIgnoringCase("connection: upgrade");
         }

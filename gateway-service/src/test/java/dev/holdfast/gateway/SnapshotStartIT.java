@@ -15,59 +15,60 @@ import org.junit.jupiter.api.io.TempDir;
 class SnapshotStartIT {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void servesFromDiskWithTheStoreDownAndSendsNothingToNodesKnownDown() {
+    void servesFromSnapshotWhileStoreIsDownAndSkipsUnhealthyNodes() {
         InMemoryClusterStateStore store = TestGateway.newStore();
         try (TestNode one = new TestNode("node-1");
                 TestNode two = new TestNode("node-2");
                 TestNode three = new TestNode("node-3")) {
-            try (TestGateway before = TestGateway.start(store, folder)) {
-                before.declare(Settings.fast(), List.of(one, two, three));
-                before.judge(two, HealthStatus.UNHEALTHY);
+            try (TestGateway before = TestGateway.start(store, directory)) {
+                before.declare(TestSettings.fast(), List.of(one, two, three));
+                before.setHealth(two, HealthStatus.UNHEALTHY);
                 assertThat(before.get("/").statusCode()).isEqualTo(200);
             }
-            assertThat(Files.exists(folder.resolve("snapshot.json"))).isTrue();
-            store.goAway();
-            try (TestGateway after = TestGateway.start(store, folder)) {
+            assertThat(Files.exists(directory.resolve("snapshot.json"))).isTrue();
+            store.startOutage();
+            try (TestGateway after = TestGateway.start(store, directory)) {
                 for (int i = 0; i < 10; i++) {
                     assertThat(after.get("/").statusCode()).isEqualTo(200);
                 }
-                assertThat(two.arrivals()).isZero();
-                assertThat(after.followsStore()).isFalse();
-                store.comeBack();
-                await().until(after::followsStore);
+                assertThat(two.requestCount()).isZero();
+                assertThat(after.isStoreReachable()).isFalse();
+                store.endOutage();
+                await().until(after::isStoreReachable);
                 after.removeNode(one);
-                assertThat(after.activity().of(new NodeId("node-1")).inTable()).isFalse();
+                assertThat(after.activity().nodeView(new NodeId("node-1")).inTable())
+                        .isFalse();
             }
         }
     }
 
     @Test
-    void keepsRoutingAndEjectingWhileTheStoreIsAway() {
+    void keepsRoutingAndEjectingWhileStoreIsUnavailable() {
         InMemoryClusterStateStore store = TestGateway.newStore();
         try (TestNode one = new TestNode("node-1");
                 TestNode two = new TestNode("node-2");
-                TestGateway gateway = TestGateway.start(store, folder)) {
-            gateway.declare(Settings.withLongEjections(), List.of(one, two));
-            store.goAway();
+                TestGateway gateway = TestGateway.start(store, directory)) {
+            gateway.declare(TestSettings.withLongEjections(), List.of(one, two));
+            store.startOutage();
             two.kill();
-            try (Load load = new Load(gateway, 8)) {
-                load.letPass(300);
+            try (LoadGenerator load = new LoadGenerator(gateway, 8)) {
+                load.awaitResponses(300);
                 assertThat(load.stop()).containsOnlyKeys("200");
             }
-            assertThat(gateway.activity().of(new NodeId("node-2")).ejectedUntil())
+            assertThat(gateway.activity().nodeView(new NodeId("node-2")).ejectedUntil())
                     .isPresent();
         }
     }
 
     @Test
-    void startsWithoutATableWhenNeitherStoreNorSnapshotIsThere() throws java.io.IOException {
-        Files.writeString(folder.resolve("snapshot.json"), "not json");
+    void startsWithEmptyTableWithoutStoreOrSnapshot() throws java.io.IOException {
+        Files.writeString(directory.resolve("snapshot.json"), "not json");
         InMemoryClusterStateStore store = TestGateway.newStore();
-        store.goAway();
-        try (TestGateway gateway = TestGateway.start(store, folder)) {
+        store.startOutage();
+        try (TestGateway gateway = TestGateway.start(store, directory)) {
             assertThat(gateway.get("/").statusCode()).isEqualTo(404);
             assertThat(gateway.get("/").body()).contains("no-route");
             assertThat(gateway.get("/webjars/swagger-ui/index.html").statusCode())

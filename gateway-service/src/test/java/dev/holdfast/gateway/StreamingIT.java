@@ -20,25 +20,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** Bodies pass on as they come, and no faster than they are read: answers, with a cache and without, and requests. */
+/** Tests that request and response bodies are streamed with backpressure, with and without a cache. */
 class StreamingIT {
 
     private static final TestNode NODE = new TestNode("node-1");
 
-    private static final int PART_BYTES = 16 * 1024;
+    private static final int CHUNK_BYTES = 16 * 1024;
 
-    private static final long ENDLESS = 512L * 1024 * 1024;
+    private static final long BODY_BYTES = 512L * 1024 * 1024;
 
-    /** What the system and both servers hold for a connection is far less, and all of it would be far more. */
-    private static final long HELD = 64L * 1024 * 1024;
+    /**
+     * Far more than the operating system and both servers buffer for a connection, and far less than the whole body.
+     */
+    private static final long MAX_BUFFERED_BYTES = 64L * 1024 * 1024;
 
     @SuppressWarnings("NullAway.Init") // Started before all tests.
     private static TestGateway gateway;
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
-        gateway = TestGateway.start(folder);
-        gateway.declare(Settings.patient(false), List.of(NODE));
+    static void start(@TempDir Path directory) {
+        gateway = TestGateway.start(directory);
+        gateway.declare(TestSettings.withLongTimeouts(false), List.of(NODE));
     }
 
     @AfterAll
@@ -48,11 +50,11 @@ class StreamingIT {
     }
 
     private static void declare(boolean cache) {
-        ClusterSettings plain = Settings.patient(false);
-        gateway.redeclare(cache ? Settings.cached(plain, CacheSettings.DEFAULT) : plain);
+        ClusterSettings plain = TestSettings.withLongTimeouts(false);
+        gateway.redeclare(cache ? TestSettings.withCache(plain, CacheSettings.DEFAULT) : plain);
     }
 
-    private static RawClient asking(String path) {
+    private static RawClient sendGet(String path) {
         return new RawClient(gateway).send("GET " + path + " HTTP/1.1\r\nHost: h\r\n\r\n");
     }
 
@@ -61,11 +63,11 @@ class StreamingIT {
     void eachServerSentEventArrivesBeforeTheNextIsSent(boolean cache) {
         declare(cache);
         Sinks.Many<String> events = Sinks.many().unicast().onBackpressureBuffer();
-        NODE.behave((request, response) -> response.sse().sendString(events.asFlux()));
-        try (RawClient user = asking("/events")) {
+        NODE.setBehavior((request, response) -> response.sse().sendString(events.asFlux()));
+        try (RawClient client = sendGet("/events")) {
             for (int i = 1; i <= 3; i++) {
                 events.tryEmitNext("data: event " + i + "\n\n").orThrow();
-                assertThat(user.receivedUntil("\n\n")).endsWith("data: event " + i + "\n\n");
+                assertThat(client.readUntil("\n\n")).endsWith("data: event " + i + "\n\n");
             }
         }
         await().until(() -> gateway.outstanding(List.of(NODE)) == 0);
@@ -73,22 +75,22 @@ class StreamingIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aUserWhoDoesNotReadHoldsAFastNodeBack(boolean cache) {
+    void slowClientAppliesBackpressureToNode(boolean cache) {
         declare(cache);
         AtomicLong sent = new AtomicLong();
-        NODE.behave((request, response) -> response.header("Cache-Control", "max-age=60")
-                .send(Flux.range(0, (int) (ENDLESS / PART_BYTES)).map(i -> {
-                    sent.addAndGet(PART_BYTES);
-                    return response.alloc().buffer(PART_BYTES).writeZero(PART_BYTES);
+        NODE.setBehavior((request, response) -> response.header("Cache-Control", "max-age=60")
+                .send(Flux.range(0, (int) (BODY_BYTES / CHUNK_BYTES)).map(i -> {
+                    sent.addAndGet(CHUNK_BYTES);
+                    return response.alloc().buffer(CHUNK_BYTES).writeZero(CHUNK_BYTES);
                 })));
-        try (RawClient user = asking("/endless")) {
-            user.receivedHead();
-            assertThat(atStandstill(sent)).isLessThan(HELD);
+        try (RawClient client = sendGet("/endless")) {
+            client.readHead();
+            assertThat(awaitStall(sent)).isLessThan(MAX_BUFFERED_BYTES);
         }
         await().until(() -> gateway.outstanding(List.of(NODE)) == 0);
     }
 
-    private static long atStandstill(AtomicLong sent) {
+    private static long awaitStall(AtomicLong sent) {
         AtomicLong before = new AtomicLong();
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(200))
@@ -100,32 +102,34 @@ class StreamingIT {
     @EnumSource(
             value = NodeProtocol.class,
             names = {"HTTP1", "H2C"})
-    void aNodeThatDoesNotReadHoldsAFastUserBack(NodeProtocol protocol) {
-        gateway.redeclare(Settings.patient(false).change().protocol(protocol).build());
+    void slowNodeAppliesBackpressureToClient(NodeProtocol protocol) {
+        gateway.redeclare(TestSettings.withLongTimeouts(false).toBuilder()
+                .protocol(protocol)
+                .build());
         Sinks.Empty<Void> awake = Sinks.empty();
-        NODE.behave((request, response) ->
+        NODE.setBehavior((request, response) ->
                 awake.asMono().thenMany(request.receive()).then(response.send().then()));
         AtomicLong sent = new AtomicLong();
-        try (RawClient user = new RawClient(gateway)) {
-            user.send("POST /endless HTTP/1.1\r\nHost: h\r\nContent-Length: " + ENDLESS + "\r\n\r\n");
-            var _ = Thread.ofVirtual().start(() -> upload(user, sent));
+        try (RawClient client = new RawClient(gateway)) {
+            client.send("POST /endless HTTP/1.1\r\nHost: h\r\nContent-Length: " + BODY_BYTES + "\r\n\r\n");
+            var _ = Thread.ofVirtual().start(() -> upload(client, sent));
             await().until(() -> gateway.outstanding(List.of(NODE)) == 1);
-            assertThat(atStandstill(sent)).isLessThan(HELD);
+            assertThat(awaitStall(sent)).isLessThan(MAX_BUFFERED_BYTES);
         }
-        // That the user has left shows behind what it has sent.
+        // The client's disconnect becomes visible only after its buffered data has been read.
         awake.tryEmitEmpty().orThrow();
         await().until(() -> gateway.outstanding(List.of(NODE)) == 0);
     }
 
-    private static void upload(RawClient user, AtomicLong sent) {
-        String part = "x".repeat(PART_BYTES);
+    private static void upload(RawClient client, AtomicLong sent) {
+        String part = "x".repeat(CHUNK_BYTES);
         try {
-            while (sent.get() < ENDLESS) {
-                user.send(part);
-                sent.addAndGet(PART_BYTES);
+            while (sent.get() < BODY_BYTES) {
+                client.send(part);
+                sent.addAndGet(CHUNK_BYTES);
             }
         } catch (UncheckedIOException closed) {
-            // The test has seen enough.
+            // The test has closed the connection.
         }
     }
 }

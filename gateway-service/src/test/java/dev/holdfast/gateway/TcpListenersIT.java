@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.tcp.FakeTcpNode;
 import dev.holdfast.gateway.tcp.TcpClient;
-import dev.holdfast.gateway.tcp.TcpNode;
-import dev.holdfast.gateway.tcp.route.PostgresCluster;
+import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -29,16 +29,16 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
-/** The listeners in a whole gateway that follows a store. */
+/** Tests the TCP listeners in a complete gateway that replicates a store. */
 class TcpListenersIT {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private final TcpNode one = new TcpNode("n1");
-    private final TcpNode two = new TcpNode("n2");
+    private final FakeTcpNode one = new FakeTcpNode("n1");
+    private final FakeTcpNode two = new FakeTcpNode("n2");
     private final InMemoryClusterStateStore store = TestGateway.newStore();
-    private final PostgresCluster cluster = new PostgresCluster("orders");
+    private final PostgresClusterBuilder cluster = new PostgresClusterBuilder("orders");
 
     @AfterEach
     void stop() {
@@ -47,10 +47,10 @@ class TcpListenersIT {
     }
 
     private TestGateway start() {
-        return TestGateway.start(store, folder, "--holdfast.gateway.tcp.address=127.0.0.1");
+        return TestGateway.start(store, directory, "--holdfast.gateway.tcp.address=127.0.0.1");
     }
 
-    /** Declares the cluster as it is now, with the two nodes. */
+    /** Declares the cluster in its current state, with both nodes. */
     private void declare() {
         store.change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
@@ -62,29 +62,29 @@ class TcpListenersIT {
         });
     }
 
-    private void makePrimary(long epoch, TcpNode node) {
+    private void makePrimary(long epoch, FakeTcpNode node) {
         cluster.primary(epoch, node.name());
         store.change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "promoted")
                     .about(cluster.id()));
-            Revision held =
+            Revision version =
                     change.primary(cluster.id()).map(ClusterPrimary::version).orElse(Revision.NONE);
-            return change.put(cluster.primary().orElseThrow().withVersion(held));
+            return change.put(cluster.primary().orElseThrow().withVersion(version));
         });
     }
 
-    private static TcpClient connectedTo(TcpNode node, int port) {
+    private static TcpClient connectedTo(FakeTcpNode node, int port) {
         TcpClient client = new TcpClient(port);
-        assertThat(client.line()).isEqualTo(node.name());
+        assertThat(client.readLine()).isEqualTo(node.name());
         return client;
     }
 
-    /** What the gateway tells those who wait for a node's connections to end. */
-    private static int connectionsTo(TcpNode node, TestGateway gateway) {
+    /** Returns the connection count that the gateway reports to callers that wait for a node to drain. */
+    private static int connectionsTo(FakeTcpNode node, TestGateway gateway) {
         return gateway.process()
                 .shared()
                 .getBean(NodeActivity.class)
-                .of(new NodeId(node.name()))
+                .nodeView(new NodeId(node.name()))
                 .connections();
     }
 
@@ -97,9 +97,9 @@ class TcpListenersIT {
     }
 
     @Test
-    void followsTheStoreThroughAFailoverAndGoesOnWithoutIt() throws IOException {
+    void followsFailoverAndKeepsServingWithoutStore() throws IOException {
         int port = FreePort.find();
-        for (TcpNode node : List.of(one, two)) {
+        for (FakeTcpNode node : List.of(one, two)) {
             cluster.node(node.name(), node.address(), Optional.empty());
         }
         cluster.readWrite(port);
@@ -113,27 +113,28 @@ class TcpListenersIT {
             try (TcpClient after = connectedTo(two, port)) {
                 assertThat(connectionsTo(two, gateway)).isEqualTo(1);
                 assertThat(connectionsTo(one, gateway)).isZero();
-                store.goAway();
-                await().until(() -> !gateway.followsStore());
-                assertThat(after.send("still here\n").line()).isEqualTo("still here");
+                store.startOutage();
+                await().until(() -> !gateway.isStoreReachable());
+                assertThat(after.send("still here\n").readLine()).isEqualTo("still here");
                 connectedTo(two, port).close();
             }
             assertThat(health(gateway).getStatus()).isEqualTo(Status.UP);
         }
-        // From the snapshot alone.
-        assertThat(Files.exists(folder.resolve("snapshot.json"))).isTrue();
+        // Restart from the snapshot alone.
+        assertThat(Files.exists(directory.resolve("snapshot.json"))).isTrue();
         try (TestGateway again = start()) {
             connectedTo(two, port).close();
-            assertThat(again.followsStore()).isFalse();
+            assertThat(again.isStoreReachable()).isFalse();
         }
     }
 
     @Test
-    void saysThatAPortIsTakenAndServesEverythingElse() throws IOException {
+    void reportsPortInUseAndServesOtherListeners() throws IOException {
         cluster.node(one.name(), one.address(), Optional.empty());
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int free = FreePort.find();
-            cluster.listening(PostgresCluster.listeners(Optional.of(free), Optional.of(other.getLocalPort())));
+            cluster.withListeners(
+                    PostgresClusterBuilder.listeners(Optional.of(free), Optional.of(other.getLocalPort())));
             declare();
             makePrimary(1, one);
             try (TestGateway gateway = start()) {

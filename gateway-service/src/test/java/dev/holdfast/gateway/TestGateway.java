@@ -6,8 +6,6 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -19,6 +17,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 
-/** A whole gateway process on free ports, with a store in memory that tests write as the other services would. */
+/** A complete gateway on free ports, with an in-memory store that tests write to in place of the other services. */
 final class TestGateway implements AutoCloseable {
 
     static final ClusterId SHOP = new ClusterId("shop");
@@ -44,7 +44,7 @@ final class TestGateway implements AutoCloseable {
 
     private final InMemoryClusterStateStore store;
     private final RunningGateway process;
-    private volatile Revision heard = Revision.NONE;
+    private volatile Revision appliedRevision = Revision.NONE;
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(2))
@@ -53,8 +53,8 @@ final class TestGateway implements AutoCloseable {
     private TestGateway(InMemoryClusterStateStore store, RunningGateway process) {
         this.store = store;
         this.process = process;
-        // The last to be told: whoever else follows the state knows it then.
-        process.shared().getBean(ClusterStateReplica.class).onChange(state -> heard = state.revision());
+        // This listener is registered last, so all others have seen the state when it runs.
+        process.shared().getBean(ClusterStateReplica.class).onChange(state -> appliedRevision = state.revision());
     }
 
     static InMemoryClusterStateStore newStore() {
@@ -68,21 +68,25 @@ final class TestGateway implements AutoCloseable {
         return store;
     }
 
-    static TestGateway start(Path folder, String... more) {
-        return start(newStore(), folder, more);
+    static TestGateway start(Path directory, String... extraSettings) {
+        return start(newStore(), directory, extraSettings);
     }
 
-    /** @param more settings, such as {@code --server.port=8080}, which go before those that all tests have */
-    static TestGateway start(InMemoryClusterStateStore store, Path folder, String... more) {
+    /**
+     * Starts a gateway.
+     *
+     * @param extraSettings settings, such as {@code --server.port=8080}, that override the test defaults
+     */
+    static TestGateway start(InMemoryClusterStateStore store, Path directory, String... extraSettings) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "--holdfast.gateway.data-port", "0",
                 "--holdfast.gateway.control-port", "0",
                 "--holdfast.gateway.snapshot-file",
-                        folder.resolve("snapshot.json").toString(),
+                        directory.resolve("snapshot.json").toString(),
                 "--holdfast.gateway.upstream.connect-timeout", "5s",
-                "--holdfast.gateway.rehearsal", "0s",
+                "--holdfast.gateway.warm-up-duration", "0s",
                 "--logging.structured.format.console", ""));
-        for (String setting : more) {
+        for (String setting : extraSettings) {
             int end = setting.indexOf('=');
             settings.put(setting.substring(0, end), setting.substring(end + 1));
         }
@@ -109,10 +113,10 @@ final class TestGateway implements AutoCloseable {
         return process.shared().getBean(NodeActivity.class);
     }
 
-    /** Requests under way to any of the nodes. */
+    /** Returns the total number of in-flight requests to the nodes. */
     int outstanding(List<TestNode> nodes) {
         return nodes.stream()
-                .mapToInt(node -> activity().of(new NodeId(node.name())).outstanding())
+                .mapToInt(node -> activity().nodeView(new NodeId(node.name())).outstanding())
                 .sum();
     }
 
@@ -175,21 +179,21 @@ final class TestGateway implements AutoCloseable {
                 id, HealthStatus.HEALTHY, Optional.of(HealthStatus.HEALTHY), 0, change.now(), "test", Revision.NONE));
     }
 
-    void label(TestNode node, Map<String, String> labels) {
+    void setLabels(TestNode node, Map<String, String> labels) {
         change(change -> {
-            Node known = change.node(new NodeId(node.name())).orElseThrow();
+            Node existing = change.node(new NodeId(node.name())).orElseThrow();
             change.put(new Node(
-                    known.id(),
-                    known.cluster(),
-                    known.region(),
-                    known.zone(),
-                    known.address(),
-                    known.weight(),
-                    known.failover(),
+                    existing.id(),
+                    existing.cluster(),
+                    existing.region(),
+                    existing.zone(),
+                    existing.address(),
+                    existing.weight(),
+                    existing.failover(),
                     labels,
-                    known.adminState(),
-                    known.synchronisedIn(),
-                    known.version()));
+                    existing.adminState(),
+                    existing.synchronizedIn(),
+                    existing.version()));
         });
     }
 
@@ -202,7 +206,7 @@ final class TestGateway implements AutoCloseable {
                 change.put(change.node(new NodeId(node.name())).orElseThrow().withAdminState(state)));
     }
 
-    void judge(TestNode node, HealthStatus status) {
+    void setHealth(TestNode node, HealthStatus status) {
         change(change -> {
             NodeHealth health = change.health(new NodeId(node.name())).orElseThrow();
             change.put(new NodeHealth(
@@ -225,17 +229,17 @@ final class TestGateway implements AutoCloseable {
         awaitTable();
     }
 
-    /** Waits until the gateway goes by the newest revision in all that it does. There has to be a change since it started. */
+    /** Waits until the gateway has fully applied the newest revision. Requires a change since the gateway started. */
     void awaitTable() {
         Revision newest = store.read(view -> view.revision());
         Awaitility.await()
                 .atMost(Duration.ofSeconds(5))
                 .pollInterval(Duration.ofMillis(5))
-                .until(() -> !newest.isAfter(heard));
+                .until(() -> !newest.isAfter(appliedRevision));
     }
 
-    boolean followsStore() {
-        return process.shared().getBean(ClusterStateReplica.class).inContact();
+    boolean isStoreReachable() {
+        return process.shared().getBean(ClusterStateReplica.class).isConnected();
     }
 
     URI url(String path) {
@@ -251,7 +255,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     HttpResponse<String> send(HttpRequest.Builder request) {
-        // Bounded as a whole: the request's own timeout ends with the headers.
+        // Limit the whole exchange, because the request's own timeout covers only the headers.
         return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .orTimeout(10, TimeUnit.SECONDS)
                 .join();

@@ -8,27 +8,31 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Key stores (PKCS 12) with a certificate that its own key has signed. */
+/** Creates PKCS 12 key stores with a self-signed certificate. */
 final class TestKeys {
 
     static final String PASSWORD = "for-this-test";
 
     private TestKeys() {}
 
-    /** @param name in the certificate, also as one of a host */
-    static void make(Path store, String name) throws IOException, InterruptedException {
+    /**
+     * Creates a key store.
+     *
+     * @param name the certificate's common name and DNS name
+     */
+    static void create(Path store, String name) throws IOException, InterruptedException {
         keytool(store, "-genkeypair", "-keyalg", "EC", "-dname", "CN=" + name, "-ext", "san=dns:" + name);
     }
 
-    /** In PEM form. */
+    /** Returns the certificate in PEM format. */
     static String certificate(Path store) throws IOException, InterruptedException {
         return keytool(store, "-exportcert", "-rfc");
     }
 
-    private static String keytool(Path store, String... what) throws IOException, InterruptedException {
+    private static String keytool(Path store, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        command.addAll(List.of(what));
+        command.addAll(List.of(arguments));
         command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString(), "-storepass", PASSWORD));
         Process keytool = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

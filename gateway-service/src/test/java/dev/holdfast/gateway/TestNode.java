@@ -19,30 +19,30 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.resources.LoopResources;
 
-/** A node on a real socket that behaves as it is told. */
+/** An HTTP node on a real socket, with configurable behavior. */
 final class TestNode implements AutoCloseable {
 
-    /** What the node does with a request. */
-    interface Behaviour extends BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> {}
+    /** Handles the node's requests. */
+    interface Behavior extends BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> {}
 
-    /** Its own, since a gateway that stops takes the threads with it that all of this JVM share. */
+    /** Dedicated threads, because stopping a gateway disposes of the event loops that the whole JVM shares. */
     private static final LoopResources THREADS = LoopResources.create("test-node", 2, true);
 
-    /** More than the gateway passes on. */
+    /** Larger than the gateway's limit. */
     private static final int MAX_HEAD_BYTES = 256 * 1024;
 
     private final String name;
     private final int port;
-    private final AtomicInteger arrivals = new AtomicInteger();
-    /** Not of Reactor Netty's connections, which lose theirs when a request has ended. */
+    private final AtomicInteger requestCount = new AtomicInteger();
+    /** Holds channels, because Reactor Netty's connections lose their channel when a request ends. */
     private final List<Channel> connections = new CopyOnWriteArrayList<>();
 
-    private volatile Behaviour behaviour;
+    private volatile Behavior behavior;
     private volatile DisposableServer server;
 
     TestNode(String name) {
         this.name = name;
-        this.behaviour = answering();
+        this.behavior = responding();
         this.server = listen(0);
         this.port = server.port();
     }
@@ -58,9 +58,9 @@ final class TestNode implements AutoCloseable {
                 .doOnConnection(connection -> connections.add(connection.channel()))
                 .handle((request, response) -> {
                     if (!isProbe(request)) {
-                        arrivals.incrementAndGet();
+                        requestCount.incrementAndGet();
                     }
-                    return behaviour.apply(request, response);
+                    return behavior.apply(request, response);
                 })
                 .bindNow(Duration.ofSeconds(5));
     }
@@ -78,39 +78,39 @@ final class TestNode implements AutoCloseable {
         return new Endpoint("127.0.0.1", port);
     }
 
-    int arrivals() {
-        return arrivals.get();
+    int requestCount() {
+        return requestCount.get();
     }
 
-    /** Requests that have come to any of them. */
-    static int arrivals(List<TestNode> nodes) {
-        return nodes.stream().mapToInt(TestNode::arrivals).sum();
+    /** Returns the total number of requests that the nodes have received. */
+    static int requestCount(List<TestNode> nodes) {
+        return nodes.stream().mapToInt(TestNode::requestCount).sum();
     }
 
-    void behave(Behaviour newBehaviour) {
-        behaviour = newBehaviour;
+    void setBehavior(Behavior newBehavior) {
+        behavior = newBehavior;
     }
 
-    Behaviour answering() {
+    Behavior responding() {
         return (request, response) -> response.header("x-served-by", name)
                 .sendString(Mono.just(name + " " + request.method() + " " + request.uri()));
     }
 
-    static Behaviour status(int status) {
-        return (request, response) -> response.status(status).sendString(Mono.just("no " + status));
+    static Behavior status(int status) {
+        return (request, response) -> response.status(status).sendString(Mono.just("status " + status));
     }
 
-    static Behaviour hanging() {
+    static Behavior hanging() {
         return (request, response) -> Mono.never();
     }
 
-    /** Reads the request, then breaks the connection. */
-    static Behaviour resetting() {
-        return (request, response) -> request.receive().then(breaking(request));
+    /** Reads the request, then resets the connection. */
+    static Behavior resetting() {
+        return (request, response) -> request.receive().then(resetConnection(request));
     }
 
-    /** Promises 1000 bytes, sends 4 and closes the connection. */
-    static Behaviour breakingOff() {
+    /** Declares a length of 1000 bytes, sends 4 and closes the connection. */
+    static Behavior truncating() {
         return (request, response) -> response.header("content-length", "1000")
                 .send(
                         Flux.concat(
@@ -120,8 +120,8 @@ final class TestNode implements AutoCloseable {
                         part -> true);
     }
 
-    /** Breaks the connection, with a reset where the system allows. */
-    static Mono<Void> breaking(HttpServerRequest request) {
+    /** Closes the connection, with a reset if the operating system allows it. */
+    static Mono<Void> resetConnection(HttpServerRequest request) {
         return Mono.fromRunnable(() -> request.withConnection(connection -> {
             connection.channel().config().setOption(ChannelOption.SO_LINGER, 0);
             close(connection);
@@ -132,7 +132,7 @@ final class TestNode implements AutoCloseable {
         var _ = connection.channel().close();
     }
 
-    /** Dies: nothing listens any more, and every connection is gone. */
+    /** Simulates a crash: stops listening and closes all connections. */
     void kill() {
         server.disposeNow(Duration.ofSeconds(5));
         connections.forEach(channel -> channel.close().syncUninterruptibly());

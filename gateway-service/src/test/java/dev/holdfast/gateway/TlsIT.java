@@ -43,12 +43,12 @@ class TlsIT {
     private static TestGateway gateway;
 
     @BeforeAll
-    static void start(@TempDir Path gatewayFolder, @TempDir Path keysFolder) throws Exception {
-        keys = keysFolder;
-        makeKey("first");
-        makeKey("second");
+    static void start(@TempDir Path gatewayDirectory, @TempDir Path keysDirectory) throws Exception {
+        keys = keysDirectory;
+        createKey("first");
+        createKey("second");
         gateway = TestGateway.start(
-                gatewayFolder,
+                gatewayDirectory,
                 bundle("first", "location=" + keys.resolve("first")),
                 bundle("first", "type=PKCS12"),
                 bundle("first", "password=" + TestKeys.PASSWORD),
@@ -61,7 +61,7 @@ class TlsIT {
                 "--holdfast.gateway.tls.server-name-bundles[0].server-name=second.example",
                 "--holdfast.gateway.tls.server-name-bundles[0].bundle=second",
                 "--holdfast.gateway.tls.redirect-port=0");
-        gateway.declare(Settings.patient(false), List.of());
+        gateway.declare(TestSettings.withLongTimeouts(false), List.of());
         gateway.addNode("raw", node.address());
     }
 
@@ -76,17 +76,17 @@ class TlsIT {
     }
 
     @AfterEach
-    void forget() {
-        node.forget();
+    void resetNode() {
+        node.reset();
     }
 
-    private static void makeKey(String name) throws Exception {
-        TestKeys.make(keys.resolve(name), name);
+    private static void createKey(String name) throws Exception {
+        TestKeys.create(keys.resolve(name), name);
     }
 
     private static SSLSocket connect(String serverName, String... protocols) throws Exception {
         SSLContext trusting = SSLContext.getInstance("TLS");
-        trusting.init(null, new TrustManager[] {new TrustingEverybody()}, null);
+        trusting.init(null, new TrustManager[] {new TrustAllManager()}, null);
         SSLSocket socket = (SSLSocket) trusting.getSocketFactory()
                 .createSocket(
                         InetAddress.getLoopbackAddress(), gateway.process().dataPort());
@@ -108,26 +108,26 @@ class TlsIT {
         return certificate.getSubjectX500Principal().getName();
     }
 
-    /** @return the answer's first line */
-    private static String ask(Socket socket) throws IOException {
+    /** Sends a request and returns the status line of the response. */
+    private static String sendRequest(Socket socket) throws IOException {
         socket.getOutputStream()
                 .write("GET /a HTTP/1.1\r\nHost: first.example\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
         InputStream in = socket.getInputStream();
-        StringBuilder answer = new StringBuilder();
-        while (answer.lastIndexOf("\r\n\r\nok") < 0) {
+        StringBuilder response = new StringBuilder();
+        while (response.lastIndexOf("\r\n\r\nok") < 0) {
             int next = in.read();
-            assertThat(next).as("after " + answer).isNotNegative();
-            answer.append((char) next);
+            assertThat(next).as("after " + response).isNotNegative();
+            response.append((char) next);
         }
-        return answer.substring(0, answer.indexOf("\r\n"));
+        return response.substring(0, response.indexOf("\r\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void speaksBothVersionsAndTellsNodes(String version) throws Exception {
+    void supportsBothTlsVersionsAndSetsForwardedProto(String version) throws Exception {
         try (SSLSocket socket = connect("", version)) {
             assertThat(socket.getSession().getProtocol()).isEqualTo(version);
-            assertThat(ask(socket)).isEqualTo("HTTP/1.1 200 OK");
+            assertThat(sendRequest(socket)).isEqualTo("HTTP/1.1 200 OK");
         }
         RawNode.Request request = node.requests().getFirst();
         assertThat(request.header("X-Forwarded-Proto")).containsExactly("https");
@@ -135,21 +135,21 @@ class TlsIT {
     }
 
     @Test
-    void speaksHttp2WithClientsThatDo() throws Exception {
+    void negotiatesHttp2() throws Exception {
         SSLContext trusting = SSLContext.getInstance("TLS");
-        trusting.init(null, new TrustManager[] {new TrustingEverybody()}, null);
+        trusting.init(null, new TrustManager[] {new TrustAllManager()}, null);
         try (HttpClient client = HttpClient.newBuilder().sslContext(trusting).build()) {
             URI url = URI.create("https://localhost:" + gateway.process().dataPort() + "/a");
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     client.send(HttpRequest.newBuilder(url).build(), HttpResponse.BodyHandlers.ofString());
-            assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
-            assertThat(answer.body()).isEqualTo("ok");
+            assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(response.body()).isEqualTo("ok");
         }
         assertThat(node.requests().getFirst().header("X-Forwarded-Proto")).containsExactly("https");
     }
 
     @Test
-    void choosesTheCertificateByTheNameThatIsAskedFor() throws Exception {
+    void selectsCertificateBySni() throws Exception {
         for (String name : List.of("", "first.example", "second.example")) {
             try (SSLSocket socket = connect(name)) {
                 assertThat(subject(socket)).isEqualTo(name.startsWith("second") ? "CN=second" : "CN=first");
@@ -158,14 +158,14 @@ class TlsIT {
     }
 
     @Test
-    void takesARenewedCertificateAndKeepsTheConnectionsThereAre() throws Exception {
+    void reloadsCertificateWithoutClosingConnections() throws Exception {
         Path before = Files.copy(keys.resolve("first"), keys.resolve("before"));
-        makeKey("renewed");
+        createKey("renewed");
         try (SSLSocket old = connect("")) {
-            ask(old);
+            sendRequest(old);
             Files.move(keys.resolve("renewed"), keys.resolve("first"), StandardCopyOption.ATOMIC_MOVE);
             awaitSubject("CN=renewed");
-            assertThat(ask(old)).isEqualTo("HTTP/1.1 200 OK");
+            assertThat(sendRequest(old)).isEqualTo("HTTP/1.1 200 OK");
         } finally {
             Files.move(before, keys.resolve("first"), StandardCopyOption.ATOMIC_MOVE);
             awaitSubject("CN=first");
@@ -181,11 +181,11 @@ class TlsIT {
     }
 
     @Test
-    void sendsPlainRequestsToTheSameUrlInHttps() {
+    void redirectsHttpToHttps() {
         int port = gateway.process().dataPlane().getBean(HttpsRedirect.class).port();
         try (RawClient client = new RawClient(port, "127.0.0.1")) {
             client.send("POST /a?b=c HTTP/1.1\r\nHost: shop.example:8080\r\nConnection: close\r\n\r\n");
-            assertThat(client.received())
+            assertThat(client.readAll())
                     .startsWith("HTTP/1.1 308 ")
                     .containsIgnoringCase("location: https://shop.example/a?b=c\r\n");
         }

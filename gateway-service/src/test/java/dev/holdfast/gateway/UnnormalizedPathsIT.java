@@ -19,10 +19,11 @@ class UnnormalizedPathsIT {
     void forwardsAndCachesEachSpellingAsReceivedWithinItsRoute() {
         TestGateway gateway = SHARED.get();
         try (TestNode node = new TestNode("node-1")) {
-            node.behave((request, response) ->
+            node.setBehavior((request, response) ->
                     response.header("Cache-Control", "max-age=60").sendString(Mono.just(request.uri())));
             gateway.declare(
-                    Settings.cached(Settings.with(Balancing.DEFAULT, new Route("*", "/files")), CacheSettings.DEFAULT),
+                    TestSettings.withCache(
+                            TestSettings.with(Balancing.DEFAULT, new Route("*", "/files")), CacheSettings.DEFAULT),
                     List.of(node));
             for (String path :
                     List.of("/files/a~b", "/files/a%7Eb", "/files/a%7eb", "/files/x/../a~b", "/%66iles/./a~b")) {

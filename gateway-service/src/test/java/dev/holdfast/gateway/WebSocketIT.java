@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.activity.NodeActivity.SeenFailure;
+import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.model.topology.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
@@ -39,14 +39,14 @@ class WebSocketIT {
 
     @RegisterExtension
     static final SharedGateway SHARED = new SharedGateway(
-            "--holdfast.gateway.upstream.max-connections=1", "--holdfast.gateway.limits.answer-idle=2s");
+            "--holdfast.gateway.upstream.max-connections=1", "--holdfast.gateway.limits.stream-idle-timeout=2s");
 
     private final TestGateway gateway = SHARED.get();
 
     @BeforeEach
     void start() {
-        gateway.declare(Settings.withRequestTimeout(Duration.ofSeconds(3)), List.of(node));
-        node.behave((request, response) -> response.sendWebsocket(
+        gateway.declare(TestSettings.withRequestTimeout(Duration.ofSeconds(3)), List.of(node));
+        node.setBehavior((request, response) -> response.sendWebsocket(
                 (in, out) -> out.sendObject(
                         in.aggregateFrames(4 * 1024 * 1024).receiveFrames().map(frame -> frame.retain())),
                 WebsocketServerSpec.builder()
@@ -64,7 +64,7 @@ class WebSocketIT {
         return URI.create("ws://127.0.0.1:" + gateway.process().dataPort() + "/chat?room=1");
     }
 
-    private WebSocket open(Messages messages) {
+    private WebSocket open(MessageCollector messages) {
         return gateway.client()
                 .newWebSocketBuilder()
                 .buildAsync(url(), messages)
@@ -73,8 +73,8 @@ class WebSocketIT {
     }
 
     @Test
-    void passesTextAndLargeFramesBothWays() {
-        Messages messages = new Messages();
+    void relaysTextAndLargeFramesInBothDirections() {
+        MessageCollector messages = new MessageCollector();
         WebSocket socket = open(messages);
         socket.sendText("hello", true).join();
         assertThat(messages.text.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("hello");
@@ -83,19 +83,19 @@ class WebSocketIT {
         large[large.length - 1] = 42;
         socket.sendBinary(ByteBuffer.wrap(large), true).join();
         assertThat(messages.binary.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo(large);
-        assertThat(gateway.activity().of(id).outstanding()).isEqualTo(1);
+        assertThat(gateway.activity().nodeView(id).outstanding()).isEqualTo(1);
 
         socket.sendClose(WebSocket.NORMAL_CLOSURE, "done").join();
         messages.closed.orTimeout(10, TimeUnit.SECONDS).join();
-        await().until(() -> gateway.activity().of(id).outstanding() == 0);
+        await().until(() -> gateway.activity().nodeView(id).outstanding() == 0);
         assertThat(gateway.activity().lastFailure(id)).isEmpty();
     }
 
     @Test
-    void takesNoConnectionFromRequests() {
-        WebSocket first = open(new Messages());
-        WebSocket second = open(new Messages());
-        node.behave(node.answering());
+    void doesNotUsePooledConnections() {
+        WebSocket first = open(new MessageCollector());
+        WebSocket second = open(new MessageCollector());
+        node.setBehavior(node.responding());
         assertThat(gateway.get("/a").statusCode()).isEqualTo(200);
         assertThat(gateway.post("/a", "b").statusCode()).isEqualTo(200);
         first.abort();
@@ -103,7 +103,7 @@ class WebSocketIT {
     }
 
     private int statusOfHandshake() {
-        return assertThatThrownBy(() -> open(new Messages()))
+        return assertThatThrownBy(() -> open(new MessageCollector()))
                 .cause()
                 .asInstanceOf(type(WebSocketHandshakeException.class))
                 .actual()
@@ -113,28 +113,30 @@ class WebSocketIT {
 
     @Test
     @Tag("system")
-    void opensNoneWhenTheNodeDoesNotAnswerTheHandshake() {
-        node.behave(TestNode.hanging());
+    void returns504WhenHandshakeTimesOut() {
+        node.setBehavior(TestNode.hanging());
         assertThat(statusOfHandshake()).isEqualTo(504);
-        await().until(() -> gateway.activity().of(id).outstanding() == 0);
+        await().until(() -> gateway.activity().nodeView(id).outstanding() == 0);
         await().untilAsserted(() -> assertThat(gateway.activity().lastFailure(id))
-                .map(SeenFailure::kind)
+                .map(ObservedFailure::kind)
                 .contains("timeout"));
     }
 
     @Test
-    void opensNoneWhenTheOnlyNodeIsDead() {
+    void returns502WhenOnlyNodeIsDown() {
         node.kill();
         assertThat(statusOfHandshake()).isEqualTo(502);
-        assertThat(gateway.activity().lastFailure(id)).map(SeenFailure::kind).contains("refused");
-        await().until(() -> gateway.activity().of(id).outstanding() == 0);
+        assertThat(gateway.activity().lastFailure(id))
+                .map(ObservedFailure::kind)
+                .contains("refused");
+        await().until(() -> gateway.activity().nodeView(id).outstanding() == 0);
     }
 
     @Test
     void namesTheLimitWhenStreamsOccupyAllConnections() {
-        node.behave((request, response) -> response.sendHeaders().then().then(Mono.never()));
+        node.setBehavior((request, response) -> response.sendHeaders().then().then(Mono.never()));
         try (RawClient stream = new RawClient(gateway)) {
-            stream.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n").receivedHead();
+            stream.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n").readHead();
 
             var rejected = gateway.get("/");
 
@@ -144,35 +146,35 @@ class WebSocketIT {
     }
 
     @Test
-    void passesARefusalOfTheNodeOn() {
-        node.behave(TestNode.status(403));
+    void forwardsHandshakeRejection() {
+        node.setBehavior(TestNode.status(403));
         assertThat(statusOfHandshake()).isEqualTo(403);
         assertThat(gateway.activity().lastFailure(id)).isEmpty();
-        await().until(() -> gateway.activity().of(id).outstanding() == 0);
+        await().until(() -> gateway.activity().nodeView(id).outstanding() == 0);
     }
 
     @Test
-    void opensItOnAnotherNodeWhenOneIsDead() {
+    void retriesHandshakeOnAnotherNode() {
         try (TestNode dead = new TestNode("node-0")) {
             dead.kill();
             gateway.addNode(dead, "b");
             for (int i = 0; i < 4; i++) {
-                Messages messages = new Messages();
+                MessageCollector messages = new MessageCollector();
                 WebSocket socket = open(messages);
                 socket.sendText("hello", true).join();
                 assertThat(messages.text.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("hello");
                 socket.abort();
             }
         }
-        await().until(() -> gateway.activity().of(id).outstanding() == 0);
+        await().until(() -> gateway.activity().nodeView(id).outstanding() == 0);
     }
 
     @Test
-    void agreesOnTheProtocolThatTheNodeChooses() {
-        node.behave((request, response) -> response.sendWebsocket(
+    void negotiatesSubprotocolChosenByNode() {
+        node.setBehavior((request, response) -> response.sendWebsocket(
                 (in, out) -> out.sendString(Mono.just(String.valueOf(in.selectedSubprotocol()))),
                 WebsocketServerSpec.builder().protocols("v2").build()));
-        Messages messages = new Messages();
+        MessageCollector messages = new MessageCollector();
         WebSocket socket = gateway.client()
                 .newWebSocketBuilder()
                 .subprotocols("v1", "v2")
@@ -185,16 +187,16 @@ class WebSocketIT {
 
     @RepeatedTest(20)
     void deliversAllMessagesAndCloseCode() {
-        node.behave((request, response) -> response.sendWebsocket((in, out) -> out.sendString(
+        node.setBehavior((request, response) -> response.sendWebsocket((in, out) -> out.sendString(
                         Flux.range(0, 500).map(number -> "x".repeat(100)))
                 .then()
                 .then(out.sendClose(4401, "expired"))));
-        Messages messages = new Messages();
+        MessageCollector messages = new MessageCollector();
         open(messages);
         assertThat(messages.closed.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo(4401);
         assertThat(messages.textSoFar).hasSize(500 * 100);
         await().pollInterval(Duration.ofMillis(5))
-                .until(() -> gateway.activity().of(id).outstanding() == 0);
+                .until(() -> gateway.activity().nodeView(id).outstanding() == 0);
     }
 
     @Test
@@ -203,7 +205,7 @@ class WebSocketIT {
                 RawClient client = new RawClient(gateway)) {
             gateway.removeNode(node);
             gateway.addNode("raw", raw.address());
-            raw.answer(request -> new RawNode.Answer(
+            raw.respondWith(request -> new RawNode.Response(
                     RawClient.lines(
                                     "HTTP/1.1 101 Switching Protocols",
                                     "Connection: Upgrade",
@@ -222,7 +224,7 @@ class WebSocketIT {
                     "Sec-WebSocket-Key: key",
                     "Sec-WebSocket-Protocol: v1",
                     ""));
-            assertThat(client.receivedHead().toLowerCase(Locale.ROOT).lines())
+            assertThat(client.readHead().toLowerCase(Locale.ROOT).lines())
                     .containsExactlyInAnyOrder(
                             "http/1.1 101 switching protocols",
                             "connection: upgrade",
@@ -231,27 +233,25 @@ class WebSocketIT {
                             "sec-websocket-extensions: permessage-deflate",
                             "set-cookie: session=1",
                             "");
-            assertThat(client.received()).isEqualTo("first bytes");
+            assertThat(client.readAll()).isEqualTo("first bytes");
             assertThat(raw.requests().getFirst().header("Sec-WebSocket-Key")).containsExactly("key");
         }
     }
 
     @Test
     void forwardsBodyAndHeadersOfRejectedHandshake() {
-        node.behave((request, response) ->
+        node.setBehavior((request, response) ->
                 response.status(401).header("WWW-Authenticate", "Bearer").sendString(Mono.just("sign in")));
         try (RawClient client = new RawClient(gateway)) {
             client.send(RawClient.lines("GET / HTTP/1.1", "Host: h", "Connection: Upgrade", "Upgrade: websocket", ""));
-            assertThat(client.receivedUntil("sign in"))
-                    .startsWith("HTTP/1.1 401 ")
-                    .contains("WWW-Authenticate: Bearer");
+            assertThat(client.readUntil("sign in")).startsWith("HTTP/1.1 401 ").contains("WWW-Authenticate: Bearer");
         }
     }
 
     @Test
     void stopsReadingFromNodeWhileClientDoesNotRead() {
         AtomicLong sent = new AtomicLong();
-        node.behave((request, response) ->
+        node.setBehavior((request, response) ->
                 response.sendWebsocket((in, out) -> out.sendByteArray(Flux.range(0, 32 * 1024)
                         .map(number -> new byte[16 * 1024])
                         .doOnNext(part -> sent.addAndGet(part.length)))));
@@ -264,7 +264,7 @@ class WebSocketIT {
                             "Sec-WebSocket-Version: 13",
                             "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
                             ""))
-                    .receivedHead();
+                    .readHead();
             AtomicLong seen = new AtomicLong(-1);
             await().pollInterval(Duration.ofMillis(200)).until(() -> seen.getAndSet(sent.get()) == sent.get());
             assertThat(sent.get()).isBetween(1L, 64L * 1024 * 1024);
@@ -273,16 +273,16 @@ class WebSocketIT {
 
     @Test
     @Tag("system")
-    void closesOneOnWhichNothingPasses() {
-        Messages messages = new Messages();
+    void closesIdleWebSocket() {
+        MessageCollector messages = new MessageCollector();
         open(messages);
         messages.closed.orTimeout(10, TimeUnit.SECONDS).join();
         await().atMost(Duration.ofSeconds(5))
-                .until(() -> gateway.activity().of(id).outstanding() == 0);
+                .until(() -> gateway.activity().nodeView(id).outstanding() == 0);
     }
 
-    /** What the client has heard. */
-    private static final class Messages implements WebSocket.Listener {
+    /** Collects the messages that the client receives. */
+    private static final class MessageCollector implements WebSocket.Listener {
 
         private final CompletableFuture<String> text = new CompletableFuture<>();
         private final CompletableFuture<byte[]> binary = new CompletableFuture<>();

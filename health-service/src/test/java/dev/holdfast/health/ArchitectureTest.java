@@ -7,13 +7,13 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.testing.HouseRules;
+import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.health", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule decidingCodeIsPure = classes()
+    static final ArchRule decisionLogicIsPure = classes()
             .that()
             .resideInAnyPackage(
                     "dev.holdfast.health.verdict",
@@ -38,13 +38,13 @@ class ArchitectureTest {
             slices().matching("dev.holdfast.health.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule noOtherServiceIsImported = HouseRules.importsNoOtherServiceThan("health");
+    static final ArchRule noOtherServiceIsImported = ArchitectureRules.importsNoOtherServiceThan("health");
 
     @ArchTest
-    static final ArchRule timeAndChanceComeFromOutside = HouseRules.TIME_CHANCE_AND_IDS_COME_FROM_OUTSIDE;
+    static final ArchRule clocksAndRandomnessAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 
     @ArchTest
-    static final ArchRule decidersHoldNoState = classes()
+    static final ArchRule decidersAreStateless = classes()
             .that()
             .haveSimpleNameEndingWith("Decider")
             .or()

@@ -3,7 +3,10 @@ package dev.holdfast.agent;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** Starts the agent of a PostgreSQL node or of a host. Each has a configuration, which finds the parts that it needs. */
+/**
+ * Starts the agent of a PostgreSQL node or of an application host. Each mode has its own configuration class, which
+ * scans for the components that it needs.
+ */
 @SpringBootApplication(scanBasePackages = "dev.holdfast.agent.config")
 public class NodeAgentApplication {
 

@@ -1,6 +1,6 @@
 /**
- * The agent beside a PostgreSQL node, which runs the server and obeys orders of the current epoch only; or that of a host, which runs
- * instances of applications.
+ * The node agent. On a PostgreSQL node it runs the server and executes only commands of the current epoch. On an
+ * application host it runs application instances.
  */
 @NullMarked
 package dev.holdfast.agent;

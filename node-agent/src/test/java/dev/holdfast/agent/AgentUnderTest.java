@@ -2,13 +2,13 @@ package dev.holdfast.agent;
 
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.agent.AgentApi;
-import dev.holdfast.api.agent.AgentOrder;
+import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.OrderAction;
-import dev.holdfast.api.agent.OrderAnswer;
-import dev.holdfast.api.agent.OrderOutcome;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
@@ -38,12 +38,12 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
-/** An agent with a server of its own, on free ports, in a folder of its own. */
+/** An agent with its own server, free ports and directory. */
 final class AgentUnderTest implements AutoCloseable {
 
     static final String TOKEN = "service-token";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     static final String USER = "holdfast";
 
@@ -51,15 +51,15 @@ final class AgentUnderTest implements AutoCloseable {
 
     final NodeId node;
     final int port;
-    final Path folder;
-    private final Path programs;
+    final Path directory;
+    private final Path binDir;
     private final Map<String, String> settings = new HashMap<>();
     private @Nullable ConfigurableApplicationContext context;
 
-    AgentUnderTest(String node, Path folder, Path programs) throws IOException {
+    AgentUnderTest(String node, Path directory, Path binDir) throws IOException {
         this.node = new NodeId(node);
-        this.folder = Files.createDirectories(folder.resolve(node));
-        this.programs = programs;
+        this.directory = Files.createDirectories(directory.resolve(node));
+        this.binDir = binDir;
         this.port = FreePort.find();
     }
 
@@ -85,18 +85,18 @@ final class AgentUnderTest implements AutoCloseable {
                 "holdfast.agent.node",
                 node.value(),
                 "holdfast.agent.state-directory",
-                folder.resolve("agent").toString(),
+                directory.resolve("agent").toString(),
                 "holdfast.agent.postgres.data-directory",
                 data().toString(),
-                "holdfast.agent.postgres.programs",
-                programs.toString(),
+                "holdfast.agent.postgres.bin-dir",
+                binDir.toString(),
                 "holdfast.agent.postgres.port",
                 Integer.toString(port),
                 "holdfast.agent.postgres.password",
                 PASSWORD,
                 "holdfast.agent.postgres.listen-addresses",
                 "127.0.0.1",
-                "holdfast.agent.order-wait",
+                "holdfast.agent.command-wait",
                 "50s",
                 "holdfast.agent.isolation-timeout",
                 "1h"));
@@ -110,11 +110,11 @@ final class AgentUnderTest implements AutoCloseable {
     }
 
     Path data() {
-        return folder.resolve("pgdata");
+        return directory.resolve("pgdata");
     }
 
-    OrderAction followed() {
-        return new OrderAction.Follow(node, address());
+    CommandAction followAction() {
+        return new CommandAction.Follow(node, address());
     }
 
     Endpoint address() {
@@ -135,25 +135,25 @@ final class AgentUnderTest implements AutoCloseable {
     }
 
     String url() {
-        return "http://127.0.0.1:" + running().getEnvironment().getRequiredProperty("local.server.port");
+        return "http://127.0.0.1:" + requireContext().getEnvironment().getRequiredProperty("local.server.port");
     }
 
-    AgentOrder order(long epoch, long step, OrderAction action) {
-        return new AgentOrder(new ClusterId("orders"), node, new OrderNumber(epoch, step), action);
+    AgentCommand command(long epoch, long step, CommandAction action) {
+        return new AgentCommand(new ClusterId("orders"), node, new FencingToken(epoch, step), action);
     }
 
-    /** What the agent itself works with. */
-    <T> T part(Class<T> type) {
-        return running().getBean(type);
+    /** Returns a bean from the agent's application context. */
+    <T> T bean(Class<T> type) {
+        return requireContext().getBean(type);
     }
 
-    /** Gives an order and insists that it is done. */
-    OrderAnswer obey(long epoch, long step, OrderAction action) {
-        OrderAnswer answer = api().order(order(epoch, step, action));
-        if (answer.outcome() != OrderOutcome.DONE) {
-            throw new AssertionError(node + ": " + answer);
+    /** Submits a command and asserts that it completes. */
+    CommandResponse execute(long epoch, long step, CommandAction action) {
+        CommandResponse response = api().execute(command(epoch, step, action));
+        if (response.outcome() != CommandOutcome.DONE) {
+            throw new AssertionError(node + ": " + response);
         }
-        return answer;
+        return response;
     }
 
     AgentReport report() {
@@ -177,8 +177,8 @@ final class AgentUnderTest implements AutoCloseable {
     }
 
     void awaitProbe(String path, int status) {
-        Awaitility.await(node + " answers " + status + " at " + path)
-                .atMost(PATIENCE)
+        Awaitility.await(node + " responds with " + status + " at " + path)
+                .atMost(TIMEOUT)
                 .until(() -> probe(path) == status);
     }
 
@@ -214,9 +214,9 @@ final class AgentUnderTest implements AutoCloseable {
                 .join();
     }
 
-    /** Ends the agent, and leaves its server running. */
+    /** Stops the agent, and leaves its server running. */
     void stopAgent() {
-        running().close();
+        requireContext().close();
         context = null;
     }
 
@@ -226,12 +226,12 @@ final class AgentUnderTest implements AutoCloseable {
             context.close();
         }
         if (Files.exists(data().resolve("postmaster.pid"))) {
-            signal("CONT"); // One that was stopped wouldn't end.
+            signal("CONT"); // A stopped process would not exit.
             signal("QUIT");
         }
     }
 
-    private ConfigurableApplicationContext running() {
-        return java.util.Objects.requireNonNull(context, "the agent doesn't run");
+    private ConfigurableApplicationContext requireContext() {
+        return java.util.Objects.requireNonNull(context, "the agent is not running");
     }
 }

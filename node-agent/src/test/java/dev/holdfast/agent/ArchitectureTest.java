@@ -11,22 +11,22 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.testing.HouseRules;
+import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.agent", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule decisionsAreMadeWithoutDoingAnything = classes()
-            .that(simpleName("OrderRules")
+    static final ArchRule decidersHaveNoSideEffects = classes()
+            .that(simpleName("CommandDecider")
                     .or(simpleName("AgentRecord"))
                     .or(simpleName("IsolationDecider"))
                     .or(simpleName("StandbyReplies"))
-                    .or(simpleName("NextStep"))
+                    .or(simpleName("RepairDecider"))
                     .or(simpleName("InstanceDecider"))
-                    .or(simpleName("TimeGap"))
+                    .or(simpleName("ClockGap"))
                     .or(simpleName("RoleProbe"))
-                    .or(simpleName("Divergence"))
+                    .or(simpleName("WalDivergence"))
                     .or(simpleName("TimelineHistory")))
             .should()
             .onlyDependOnClassesThat()
@@ -41,33 +41,35 @@ class ArchitectureTest {
                     "dev.holdfast.model..",
                     "dev.holdfast.agent..");
 
-    /** While it unlinks a large database, every probe would say that the agent is stuck. */
+    /** While the supervisor deleted a large database, every probe would report the agent as stuck. */
     @ArchTest
-    static final ArchRule whoLooksAfterTheServerDeletesNoData =
-            noClasses().that(simpleName("Guard")).should().callMethodWhere(target(nameStartingWith("delete")));
+    static final ArchRule supervisorDeletesNoData = noClasses()
+            .that(simpleName("PostgresSupervisor"))
+            .should()
+            .callMethodWhere(target(nameStartingWith("delete")));
 
     @ArchTest
-    static final ArchRule theStoreIsNoneOfItsBusiness = noClasses()
+    static final ArchRule agentDoesNotDependOnStore = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.holdfast.platform.store..", "jakarta.persistence..");
 
     @ArchTest
-    static final ArchRule servicesNeverUseOneAnother = HouseRules.importsNoOtherServiceThan("agent");
+    static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("agent");
 
     @ArchTest
-    static final ArchRule featuresDontDependOnOneAnotherInCircles =
+    static final ArchRule packagesAreFreeOfCycles =
             slices().matching("dev.holdfast.agent.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule timeChanceAndIdsComeFromOutside = HouseRules.TIME_CHANCE_AND_IDS_COME_FROM_OUTSIDE;
+    static final ArchRule clocksRandomnessAndIdsAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 
     @ArchTest
-    static final ArchRule packagesNameFeatures = HouseRules.PACKAGES_NAME_FEATURES;
+    static final ArchRule packagesAreNamedAfterFeatures = ArchitectureRules.PACKAGES_ARE_NAMED_BY_FEATURE;
 
     @ArchTest
-    static final ArchRule configurationIsARecord = HouseRules.CONFIGURATION_IS_A_RECORD;
+    static final ArchRule configurationIsARecord = ArchitectureRules.CONFIGURATION_IS_A_RECORD;
 
     @ArchTest
-    static final ArchRule nothingPrints = HouseRules.NOTHING_PRINTS;
+    static final ArchRule doesNotUseStandardStreams = ArchitectureRules.NO_STANDARD_STREAMS;
 }

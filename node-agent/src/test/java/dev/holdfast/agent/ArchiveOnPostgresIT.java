@@ -2,12 +2,12 @@ package dev.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.agent.OrderAction;
-import dev.holdfast.api.agent.OrderAnswer;
-import dev.holdfast.api.agent.OrderOutcome;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.SlotName;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -27,35 +27,35 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of servers that need log which is gone: with an archive, and without one. */
+/** Tests servers that need WAL that has been removed, with and without an archive. */
 @Tag("system")
 class ArchiveOnPostgresIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final String ONLY_HERE = "nobody else has this row";
+    private static final String DIVERGED_ROW = "row only on the former primary";
 
     @TempDir
-    private Path folder;
+    private Path tempDirectory;
 
     private Path archive;
 
     @BeforeEach
-    void makeArchive() throws IOException {
-        archive = Files.createDirectory(folder.resolve("archive"));
+    void createArchive() throws IOException {
+        archive = Files.createDirectory(tempDirectory.resolve("archive"));
     }
 
     @Test
-    void aStandbyRestoresWhatItsPrimaryHasRemoved() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = archiving("db-1", programs).start();
-                AgentUnderTest b = archiving("db-2", programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    void standbyRestoresRemovedWalFromArchive() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = archiving("db-1", binDir).start();
+                AgentUnderTest b = archiving("db-2", binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             a.sql("CREATE TABLE orders (id int PRIMARY KEY)");
-            b.obey(1, 1, a.followed());
+            b.execute(1, 1, a.followAction());
             assertThat(b.sql("SHOW restore_command")).isEmpty();
-            b.obey(1, 2, new OrderAction.Fence(OrderAction.FenceMode.FAST));
-            a.obey(1, 2, new OrderAction.DropSlots(Set.of(SlotName.of(b.node))));
+            b.execute(1, 2, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+            a.execute(1, 2, new CommandAction.DropSlots(Set.of(SlotName.of(b.node))));
             String first = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
             for (int id = 1; id <= 3; id++) {
                 a.sql("INSERT INTO orders VALUES (" + id + ")");
@@ -64,231 +64,232 @@ class ArchiveOnPostgresIT {
             awaitRemoval(a, first);
             a.sql("INSERT INTO orders VALUES (4)");
 
-            assertThat(b.obey(1, 3, a.followed()).detail()).contains("archive");
+            assertThat(b.execute(1, 3, a.followAction()).detail()).contains("archive");
 
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> b.sql("SELECT count(*) FROM orders").equals("4"));
             assertThat(b.sql("SHOW restore_command")).isEmpty();
-            assertThat(b.obey(1, 4, a.followed()).detail()).isEqualTo("holds already");
+            assertThat(b.execute(1, 4, a.followAction()).detail()).isEqualTo("already satisfied");
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aFormerPrimaryThatLacksLogToBeRewoundIsClonedUnlessTheArchiveHasIt(boolean archived) throws Exception {
-        Path programs = PostgresForAgents.installedOrSkip();
-        try (AgentUnderTest a = (archived ? archiving("db-1", programs) : keepingLittle("db-1", programs)).start();
-                AgentUnderTest b = keepingLittle("db-2", programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    void formerPrimaryWithoutWalForRewindIsClonedUnlessArchived(boolean archived) throws Exception {
+        Path binDir = TestPostgresBinaries.installedOrSkip();
+        try (AgentUnderTest a = (archived ? archiving("db-1", binDir) : withoutWalRetention("db-1", binDir)).start();
+                AgentUnderTest b = withoutWalRetention("db-2", binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             a.sql("CREATE TABLE orders (id text)");
-            b.obey(1, 1, a.followed());
-            b.obey(2, 2, new OrderAction.Detach());
-            b.obey(2, 3, new OrderAction.Promote(Synchronous.NONE));
+            b.execute(1, 1, a.followAction());
+            b.execute(2, 2, new CommandAction.Detach());
+            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
             a.sql("SELECT pg_drop_replication_slot('" + SlotName.of(b.node) + "')");
-            String parted = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
-            a.sql("INSERT INTO orders VALUES ('" + ONLY_HERE + "')");
+            String forkSegment = a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())");
+            a.sql("INSERT INTO orders VALUES ('" + DIVERGED_ROW + "')");
             a.sql("SELECT pg_switch_wal()");
-            awaitRemoval(a, parted);
+            awaitRemoval(a, forkSegment);
 
-            OrderAnswer followed = a.obey(2, 4, b.followed());
+            CommandResponse followed = a.execute(2, 4, b.followAction());
 
             assertThat(followed.detail()).startsWith(archived ? "rewound" : "cloned");
             assertThat(a.sql("SELECT count(*) FROM orders")).isEqualTo("0");
-            assertThat(holds(Path.of(followed.keptDirectory().orElseThrow(), "base"), ONLY_HERE))
+            assertThat(containsText(Path.of(followed.retainedDirectory().orElseThrow(), "base"), DIVERGED_ROW))
                     .isTrue();
-            assertThat(holds(a.data().resolve("base"), ONLY_HERE)).isFalse();
-            // Nobody can tell how much that was: where it begins is gone.
-            assertThat(followed.report().orElseThrow().exposure().diverged())
+            assertThat(containsText(a.data().resolve("base"), DIVERGED_ROW)).isFalse();
+            // The diverged WAL cannot be measured, because its start has been removed.
+            assertThat(followed.report().orElseThrow().exposure().divergedWal())
                     .singleElement()
-                    .satisfies(tail -> assertThat(tail.extent()).isEmpty());
+                    .satisfies(wal -> assertThat(wal.extent()).isEmpty());
         }
     }
 
-    /** Its disk may never come back, and a standby takes for archived whatever it receives. */
+    /** The lost primary's disk may never return, and a standby treats all received WAL as archived. */
     @Test
-    void whatALostPrimaryHadNotArchivedIsArchivedByTheNodeInItsPlace() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = withArchive("db-1", programs).start();
-                AgentUnderTest b = withArchive("db-2", programs).start()) {
+    void newPrimaryArchivesLeftoverWalOfLostPrimary() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = withArchive("db-1", binDir).start();
+                AgentUnderTest b = withArchive("db-2", binDir).start()) {
             Path closed = Files.createFile(archive.resolve("closed"));
-            List<String> files = writeAndLose(a, b);
+            List<String> files = writeWalAndKillPrimary(a, b);
             a.stopAgent();
             Files.delete(closed);
 
-            b.obey(2, 2, new OrderAction.Detach());
-            b.obey(2, 3, new OrderAction.Promote(Synchronous.NONE));
+            b.execute(2, 2, new CommandAction.Detach());
+            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
 
             awaitArchived(files, b);
         }
     }
 
     @Test
-    void whatAFormerPrimaryHadNotArchivedItArchivesWhenItIsBack() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = withArchive("db-1", programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
+    void formerPrimaryArchivesLeftoverWalAfterRejoin() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = withArchive("db-1", binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
             Path closed = Files.createFile(archive.resolve("closed"));
-            List<String> files = writeAndLose(a, b);
-            b.obey(2, 2, new OrderAction.Detach());
-            b.obey(2, 3, new OrderAction.Promote(Synchronous.NONE));
+            List<String> files = writeWalAndKillPrimary(a, b);
+            b.execute(2, 2, new CommandAction.Detach());
+            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
 
-            a.obey(2, 4, b.followed());
+            a.execute(2, 4, b.followAction());
 
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> a.report()
                             .stateDetail()
-                            .filter(detail -> detail.contains("can't be archived"))
+                            .filter(detail -> detail.contains("Cannot archive"))
                             .isPresent());
             Files.delete(closed);
             awaitArchived(files, b);
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> a.report().stateDetail().isEmpty());
         }
     }
 
-    /** Its commands run where the server's processes do, and are none of them. */
+    /** Archive commands run in the data directory, but are not server processes. */
     @Test
-    void anArchiveThatHangsKeepsAFormerPrimaryNeitherFromStoppingNorFromStarting() throws Exception {
-        Path programs = PostgresForAgents.programs();
+    void hangingArchiveDoesNotBlockStopOrStart() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
         Path closed = Files.createFile(archive.resolve("closed"));
         Path hangs = Files.createFile(archive.resolve("hangs"));
-        Path begun = archive.resolve("begun");
-        Path ended = archive.resolve("ended");
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs)
-                        .with("holdfast.agent.repair-pause", "200ms")
+        Path started = archive.resolve("begun");
+        Path finished = archive.resolve("ended");
+        try (AgentUnderTest a = new AgentUnderTest("db-1", tempDirectory, binDir)
+                        .with("holdfast.agent.retry-interval", "200ms")
                         .with(
                                 "holdfast.agent.postgres.archive-command",
-                                "test ! -e " + closed + " && echo %f >> " + begun + " && while test -e " + hangs
-                                        + "; do sleep 0.1; done && echo %f >> " + ended)
+                                "test ! -e " + closed + " && echo %f >> " + started + " && while test -e " + hangs
+                                        + "; do sleep 0.1; done && echo %f >> " + finished)
                         .start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            List<String> files = writeAndLose(a, b);
-            b.obey(2, 2, new OrderAction.Detach());
-            b.obey(2, 3, new OrderAction.Promote(Synchronous.NONE));
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            List<String> files = writeWalAndKillPrimary(a, b);
+            b.execute(2, 2, new CommandAction.Detach());
+            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
             Files.delete(closed);
-            a.obey(2, 4, b.followed());
-            Awaitility.await().atMost(PATIENCE).until(() -> Files.exists(begun));
+            a.execute(2, 4, b.followAction());
+            Awaitility.await().atMost(TIMEOUT).until(() -> Files.exists(started));
 
-            a.obey(2, 5, new OrderAction.Fence(OrderAction.FenceMode.FAST));
-            a.obey(2, 6, new OrderAction.Resume());
+            a.execute(2, 5, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+            a.execute(2, 6, new CommandAction.Resume());
             long killed = a.postmaster();
             a.signal("KILL");
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> Files.exists(a.data().resolve("postmaster.pid")) && a.postmaster() != killed);
             a.awaitProbe("/replica", 200);
             Files.delete(hangs);
 
             Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> Files.exists(ended)
-                            && Files.readAllLines(ended).containsAll(files)
-                            && Files.mismatch(begun, ended) < 0);
+                    .atMost(TIMEOUT)
+                    .until(() -> Files.exists(finished)
+                            && Files.readAllLines(finished).containsAll(files)
+                            && Files.mismatch(started, finished) < 0);
         }
     }
 
-    /** pg_rewind follows the links to tablespaces, and would write there to what is to be kept. */
+    /** pg_rewind follows tablespace links, and would modify data that must be retained. */
     @Test
-    void aFormerPrimaryWithTablespacesIsClonedAndKeepsThem() throws Exception {
-        Path programs = PostgresForAgents.installedOrSkip();
-        Path tablespace = Files.createDirectory(folder.resolve("tablespace"));
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            b.obey(2, 2, new OrderAction.Detach());
-            b.obey(2, 3, new OrderAction.Promote(Synchronous.NONE));
+    void clonesFormerPrimaryAndRetainsItsTablespaces() throws Exception {
+        Path binDir = TestPostgresBinaries.installedOrSkip();
+        Path tablespace = Files.createDirectory(tempDirectory.resolve("tablespace"));
+        try (AgentUnderTest a = new AgentUnderTest("db-1", tempDirectory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            b.execute(2, 2, new CommandAction.Detach());
+            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
             a.sql("CREATE TABLESPACE elsewhere LOCATION '" + tablespace + "'");
-            a.sql("CREATE TABLE orders TABLESPACE elsewhere AS SELECT '" + ONLY_HERE + "' AS id");
+            a.sql("CREATE TABLE orders TABLESPACE elsewhere AS SELECT '" + DIVERGED_ROW + "' AS id");
 
-            OrderAnswer followed = a.obey(2, 4, b.followed());
+            CommandResponse followed = a.execute(2, 4, b.followAction());
 
-            assertThat(followed.detail()).startsWith("cloned").contains("because it has tablespaces");
-            assertThat(holds(tablespace, ONLY_HERE)).isTrue();
+            assertThat(followed.detail()).startsWith("cloned").contains("because the data directory has tablespaces");
+            assertThat(containsText(tablespace, DIVERGED_ROW)).isTrue();
         }
     }
 
-    /** pg_rewind follows that link too. */
+    /** pg_rewind also follows a {@code pg_wal} link. */
     @Test
-    void aFormerPrimaryWhoseLogIsOnAnotherDiskIsRewoundAndKeepsIt() throws Exception {
-        Path programs = PostgresForAgents.installedOrSkip();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            a.obey(1, 2, new OrderAction.Fence(OrderAction.FenceMode.FAST));
-            Path log = a.data().resolve("pg_wal");
-            Path otherDisk = Files.move(log, folder.resolve("other-disk"));
-            Files.createSymbolicLink(log, otherDisk);
-            a.obey(1, 3, new OrderAction.Resume());
-            b.obey(2, 4, new OrderAction.Detach());
-            b.obey(2, 5, new OrderAction.Promote(Synchronous.NONE));
+    void rewindsFormerPrimaryAndRetainsWalOnSeparateDisk() throws Exception {
+        Path binDir = TestPostgresBinaries.installedOrSkip();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", tempDirectory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            a.execute(1, 2, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+            Path wal = a.data().resolve("pg_wal");
+            Path otherDisk = Files.move(wal, tempDirectory.resolve("other-disk"));
+            Files.createSymbolicLink(wal, otherDisk);
+            a.execute(1, 3, new CommandAction.Resume());
+            b.execute(2, 4, new CommandAction.Detach());
+            b.execute(2, 5, new CommandAction.Promote(SyncQuorum.NONE));
             a.sql("CREATE TABLE orders (id int)");
 
-            OrderAnswer followed = a.obey(2, 6, b.followed());
+            CommandResponse followed = a.execute(2, 6, b.followAction());
 
             assertThat(followed.detail()).startsWith("rewound");
-            assertThat(log).isDirectory();
-            assertThat(log.toRealPath()).isEqualTo(otherDisk.toRealPath());
-            assertThat(Path.of(followed.keptDirectory().orElseThrow(), "pg_wal"))
-                    .matches(kept -> !Files.isSymbolicLink(kept))
+            assertThat(wal).isDirectory();
+            assertThat(wal.toRealPath()).isEqualTo(otherDisk.toRealPath());
+            assertThat(Path.of(followed.retainedDirectory().orElseThrow(), "pg_wal"))
+                    .matches(retained -> !Files.isSymbolicLink(retained))
                     .isDirectoryContaining("regex:.*/00000001[0-9A-F]{16}");
         }
     }
 
     @Test
-    void nothingIsReplacedWhereThereIsNoRoomForACopy() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
+    void replacesNothingWithoutSpaceForCopy() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", tempDirectory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
             a.sql("CREATE FUNCTION public.pg_database_size(oid) RETURNS bigint LANGUAGE sql RETURN 1::bigint << 60");
             a.sql("ALTER ROLE holdfast SET search_path = public, pg_catalog");
 
-            OrderAnswer answer = b.api()
-                    .order(b.order(
+            CommandResponse response = b.api()
+                    .execute(b.command(
                             1,
                             2,
-                            new OrderAction.Reinitialise(a.node, a.address(), Optional.of(new OrderNumber(1, 2)))));
+                            new CommandAction.Reinitialize(a.node, a.address(), Optional.of(new FencingToken(1, 2)))));
 
-            assertThat(answer.outcome()).isEqualTo(OrderOutcome.FAILED);
-            assertThat(answer.detail()).contains("MB are free");
-            assertThat(b.report().keptDirectories()).isEmpty();
+            assertThat(response.outcome()).isEqualTo(CommandOutcome.FAILED);
+            assertThat(response.detail()).contains("MB are free");
+            assertThat(b.report().retainedDirectories()).isEmpty();
             b.awaitProbe("/replica", 200);
         }
     }
 
     @Test
-    void aStandbyThatCannotBeClonedGoesOnAsItWas() throws Exception {
-        Path programs = PostgresForAgents.installedOrSkip();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            // No backup can have a name this long.
+    void standbyResumesStreamingAfterFailedClone() throws Exception {
+        Path binDir = TestPostgresBinaries.installedOrSkip();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", tempDirectory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", tempDirectory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            // A base backup cannot contain a file name this long.
             Files.createFile(a.data().resolve("x".repeat(150)));
 
-            OrderAnswer answer = b.api()
-                    .order(b.order(
+            CommandResponse response = b.api()
+                    .execute(b.command(
                             1,
                             2,
-                            new OrderAction.Reinitialise(a.node, a.address(), Optional.of(new OrderNumber(1, 2)))));
+                            new CommandAction.Reinitialize(a.node, a.address(), Optional.of(new FencingToken(1, 2)))));
 
-            assertThat(answer.outcome()).isEqualTo(OrderOutcome.FAILED);
-            assertThat(answer.detail()).contains("pg_basebackup");
-            assertThat(b.report().keptDirectories()).isEmpty();
+            assertThat(response.outcome()).isEqualTo(CommandOutcome.FAILED);
+            assertThat(response.detail()).contains("pg_basebackup");
+            assertThat(b.report().retainedDirectories()).isEmpty();
             b.awaitProbe("/replica", 200);
         }
     }
 
-    /** The primary finishes some files of its log that its standby has, and dies before they are archived. */
-    private static List<String> writeAndLose(AgentUnderTest primary, AgentUnderTest standby) throws Exception {
-        primary.obey(1, 1, new OrderAction.Create());
-        standby.obey(1, 1, primary.followed());
+    /** Completes several WAL segments that the standby receives, and kills the primary before they are archived. */
+    private static List<String> writeWalAndKillPrimary(AgentUnderTest primary, AgentUnderTest standby)
+            throws Exception {
+        primary.execute(1, 1, new CommandAction.Create());
+        standby.execute(1, 1, primary.followAction());
         List<String> files = new ArrayList<>();
         for (int table = 1; table <= 2; table++) {
             primary.sql("CREATE TABLE t" + table + " (id int)");
@@ -297,7 +298,7 @@ class ArchiveOnPostgresIT {
         }
         primary.sql("CREATE TABLE last (id int)");
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() ->
                         standby.sql("SELECT to_regclass('last') IS NOT NULL").equals("t"));
         primary.signal("KILL");
@@ -307,7 +308,7 @@ class ArchiveOnPostgresIT {
     private void awaitArchived(List<String> files, AgentUnderTest original) {
         for (String file : files) {
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> Files.exists(archive.resolve(file))
                             && Files.mismatch(
                                             archive.resolve(file),
@@ -316,39 +317,39 @@ class ArchiveOnPostgresIT {
         }
     }
 
-    /** One that takes nothing while it is closed. */
-    private AgentUnderTest withArchive(String node, Path programs) throws IOException {
-        return new AgentUnderTest(node, folder, programs)
-                .with("holdfast.agent.repair-pause", "200ms")
+    /** Creates an agent whose archive rejects files while the file {@code closed} exists. */
+    private AgentUnderTest withArchive(String node, Path binDir) throws IOException {
+        return new AgentUnderTest(node, tempDirectory, binDir)
+                .with("holdfast.agent.retry-interval", "200ms")
                 .with(
                         "holdfast.agent.postgres.archive-command",
                         "test ! -e " + archive + "/closed && test ! -f " + archive + "/%f && cp %p " + archive + "/%f")
                 .with("holdfast.agent.postgres.restore-command", "cp " + archive + "/%f %p");
     }
 
-    private AgentUnderTest keepingLittle(String node, Path programs) throws IOException {
-        return new AgentUnderTest(node, folder, programs)
+    private AgentUnderTest withoutWalRetention(String node, Path binDir) throws IOException {
+        return new AgentUnderTest(node, tempDirectory, binDir)
                 .with("holdfast.agent.postgres.parameters.wal_keep_size", "0")
                 .with("holdfast.agent.postgres.stream-timeout", "10s");
     }
 
-    private AgentUnderTest archiving(String node, Path programs) throws IOException {
-        return keepingLittle(node, programs)
+    private AgentUnderTest archiving(String node, Path binDir) throws IOException {
+        return withoutWalRetention(node, binDir)
                 .with(
                         "holdfast.agent.postgres.archive-command",
                         "test ! -f " + archive + "/%f && cp %p " + archive + "/%f")
                 .with("holdfast.agent.postgres.restore-command", "cp " + archive + "/%f %p");
     }
 
-    /** A server removes log at checkpoints, and only what has been archived. */
+    /** A server removes WAL at checkpoints, and only after it has been archived. */
     private static void awaitRemoval(AgentUnderTest agent, String segment) {
-        Awaitility.await().atMost(PATIENCE).until(() -> {
+        Awaitility.await().atMost(TIMEOUT).until(() -> {
             agent.sql("CHECKPOINT");
             return Files.notExists(agent.data().resolve("pg_wal").resolve(segment));
         });
     }
 
-    private static boolean holds(Path directory, String text) throws IOException {
+    private static boolean containsText(Path directory, String text) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .anyMatch(file -> content(file).contains(text));

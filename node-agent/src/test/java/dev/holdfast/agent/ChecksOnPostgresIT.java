@@ -3,9 +3,9 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.api.agent.CheckAnswer;
 import dev.holdfast.api.agent.CheckRequest;
-import dev.holdfast.api.agent.OrderAction;
+import dev.holdfast.api.agent.CheckResponse;
+import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.replication.ConsistencyCheck;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.topology.ClusterId;
@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.web.client.HttpClientErrorException;
 
-/** Checks of consistency on a real primary and its standby. */
+/** Tests consistency checks on a real primary and its standby. */
 @Tag("system")
 class ChecksOnPostgresIT {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static CheckRequest request(AgentUnderTest agent, String sql, Optional<Lsn> after) {
         return new CheckRequest(
@@ -34,31 +34,31 @@ class ChecksOnPostgresIT {
     }
 
     private static String failure(AgentUnderTest agent, String sql) {
-        CheckAnswer answer = agent.api().check(request(agent, sql, Optional.empty()));
-        assertThat(answer.result()).isEmpty();
-        return answer.failure().orElseThrow();
+        CheckResponse response = agent.api().check(request(agent, sql, Optional.empty()));
+        assertThat(response.result()).isEmpty();
+        return response.failure().orElseThrow();
     }
 
     @Test
-    void bothSidesReturnTheSameAndNothingButReadingIsPossible() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
+    void returnsSameResultOnBothNodesAndIsReadOnly() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
             a.sql("CREATE DATABASE shop");
             String total = "SELECT count(*), max(datname) FROM pg_database WHERE datname LIKE 'sho%'";
 
-            CheckAnswer here = a.api().check(request(a, total, Optional.empty()));
-            CheckAnswer there = b.api().check(request(b, total, here.position()));
+            CheckResponse onPrimary = a.api().check(request(a, total, Optional.empty()));
+            CheckResponse onStandby = b.api().check(request(b, total, onPrimary.position()));
 
-            assertThat(here.result()).contains("1, shop");
-            assertThat(here.position()).isPresent();
-            assertThat(there.result()).isEqualTo(here.result());
+            assertThat(onPrimary.result()).contains("1, shop");
+            assertThat(onPrimary.position()).isPresent();
+            assertThat(onStandby.result()).isEqualTo(onPrimary.result());
             assertThat(b.api()
                             .check(request(b, total, Optional.of(Lsn.parse("FF/0"))))
                             .failure())
-                    .hasValueSatisfying(why -> assertThat(why).contains("has not applied the log up to FF/0"));
+                    .hasValueSatisfying(reason -> assertThat(reason).contains("has not replayed WAL up to FF/0"));
 
             assertThat(failure(a, "SELECT 1 AS one INTO copied")).contains("read-only transaction");
             assertThat(failure(a, "SELECT pg_read_file('postgresql.conf')")).contains("permission denied");

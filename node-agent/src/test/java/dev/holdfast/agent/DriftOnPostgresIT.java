@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.disk.FileTree;
 import dev.holdfast.agent.postgres.PostgresEngine;
-import dev.holdfast.api.agent.OrderAction;
-import dev.holdfast.api.agent.OrderAnswer;
-import dev.holdfast.api.agent.OrderOutcome;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.model.replication.Drift;
-import dev.holdfast.model.replication.Position;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,26 +39,26 @@ class DriftOnPostgresIT {
     private static final String QUORUM_NAMES = "ANY 1 (\"db-2\")";
 
     @TempDir
-    private Path folder;
+    private Path tempDirectory;
 
-    private Path programs;
+    private Path binDir;
     private AgentUnderTest primary;
     private AgentUnderTest standby;
-    private Synchronous quorum;
+    private SyncQuorum quorum;
 
     @BeforeEach
     void startCluster() throws Exception {
-        programs = PostgresForAgents.installedOrSkip();
-        primary = new AgentUnderTest("db-1", folder, programs)
+        binDir = TestPostgresBinaries.installedOrSkip();
+        primary = new AgentUnderTest("db-1", tempDirectory, binDir)
                 .with("holdfast.agent.postgres.stream-timeout", "10s")
                 .start();
-        standby = new AgentUnderTest("db-2", folder, programs)
+        standby = new AgentUnderTest("db-2", tempDirectory, binDir)
                 .with("holdfast.agent.postgres.parameters.max_standby_streaming_delay", "-1")
                 .start();
-        quorum = new Synchronous(1, Set.of(standby.node));
-        primary.obey(1, 1, new OrderAction.Create());
-        standby.obey(1, 1, primary.followed());
-        primary.obey(1, 2, new OrderAction.Synchronise(quorum));
+        quorum = new SyncQuorum(1, Set.of(standby.node));
+        primary.execute(1, 1, new CommandAction.Create());
+        standby.execute(1, 1, primary.followAction());
+        primary.execute(1, 2, new CommandAction.Synchronize(quorum));
         primary.sql("CREATE TABLE orders AS SELECT 0 AS id");
     }
 
@@ -72,7 +72,7 @@ class DriftOnPostgresIT {
     }
 
     @Test
-    void restoresManagedSettingsAndKeepsTheUsersOwn() throws Exception {
+    void restoresManagedSettingsAndKeepsUserSettings() throws Exception {
         primary.sql("ALTER SYSTEM SET work_mem = '7MB'");
         primary.sql("ALTER SYSTEM SET synchronous_standby_names = ''");
         primary.sql("SELECT pg_reload_conf()");
@@ -90,7 +90,7 @@ class DriftOnPostgresIT {
                 "# Caf\u00e9\nPrimary_Conninfo 'host=127.0.0.1 port=1 password=hidden'\n",
                 StandardCharsets.ISO_8859_1,
                 StandardOpenOption.APPEND);
-        standby.obey(2, 3, new OrderAction.Detach());
+        standby.execute(2, 3, new CommandAction.Detach());
 
         Drift drift = awaitDrift(standby, "overrode primary_conninfo");
         assertThat(drift.description()).doesNotContain("hidden");
@@ -104,7 +104,7 @@ class DriftOnPostgresIT {
     void reportsSettingsThatItCannotRestore() throws Exception {
         // This hides the server's value from the agent's new sessions.
         primary.sql("ALTER DATABASE postgres SET synchronous_commit = on");
-        primary.obey(1, 3, new OrderAction.Restart("new-sessions"));
+        primary.execute(1, 3, new CommandAction.Restart("new-sessions"));
         primary.sql("CREATE ROLE shop");
         primary.sql("ALTER ROLE shop IN DATABASE postgres SET synchronous_commit = off");
         primary.sql("ALTER SYSTEM SET synchronous_commit = local");
@@ -118,8 +118,8 @@ class DriftOnPostgresIT {
                         .weakensDurability())
                 .isTrue();
         await().until(() -> primary.report().sender().isEmpty());
-        assertThat(send(primary, 1, 4, new OrderAction.Synchronise(quorum)).outcome())
-                .isEqualTo(OrderOutcome.FAILED);
+        assertThat(send(primary, 1, 4, new CommandAction.Synchronize(quorum)).outcome())
+                .isEqualTo(CommandOutcome.FAILED);
         assertThat(awaitDrift(primary, "synchronous_standby_names was changed").weakensDurability())
                 .isTrue();
     }
@@ -157,8 +157,8 @@ class DriftOnPostgresIT {
         Path file = standby.data().resolve("postgresql.conf");
         String valid = Files.readString(file);
         Files.writeString(file, valid + "work_mem = 16 MB\n");
-        awaitObstacle("postgresql.conf:" + (valid.lines().count() + 1) + ": syntax error");
-        assertThat(standby.part(PostgresEngine.class).reload().errors())
+        awaitBlockedReason("postgresql.conf:" + (valid.lines().count() + 1) + ": syntax error");
+        assertThat(standby.bean(PostgresEngine.class).reload().errors())
                 .singleElement()
                 .asString()
                 .endsWith("syntax error");
@@ -167,30 +167,31 @@ class DriftOnPostgresIT {
         standby.sql("""
                 SELECT count(pg_create_physical_replication_slot('other_' || number))
                 FROM generate_series(1, current_setting('max_replication_slots')::int) AS number""");
-        awaitObstacle("no free replication slot");
+        awaitBlockedReason("no free replication slot");
         standby.sql("SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots");
-        await().until(() -> standby.report().exposure().conditions().obstacle().isEmpty());
+        await().until(() ->
+                standby.report().exposure().conditions().blockedReason().isEmpty());
 
         primary.sql("ALTER ROLE " + AgentUnderTest.USER + " PASSWORD 'rotated'");
-        awaitObstacle("password authentication failed");
+        awaitBlockedReason("password authentication failed");
     }
 
-    private void awaitObstacle(String text) {
+    private void awaitBlockedReason(String text) {
         await().untilAsserted(() -> assertThat(
-                        standby.report().exposure().conditions().obstacle())
-                .hasValueSatisfying(obstacle -> assertThat(obstacle).contains(text)));
+                        standby.report().exposure().conditions().blockedReason())
+                .hasValueSatisfying(reason -> assertThat(reason).contains(text)));
     }
 
     @Test
     void remembersWhatDisconnectedStandbyConfirmed() throws Exception {
-        Position flushed = standby.report().position().orElseThrow();
+        WalPosition flushed = standby.report().position().orElseThrow();
         await().until(() -> primary.report()
                 .exposure()
                 .conditions()
                 .confirmed()
                 .filter(confirmed -> !confirmed.flushed().isBefore(flushed.flushed()))
                 .isPresent());
-        standby.obey(2, 3, new OrderAction.Detach());
+        standby.execute(2, 3, new CommandAction.Detach());
         crashPrimary();
 
         assertThat(primary.report()
@@ -214,11 +215,11 @@ class DriftOnPostgresIT {
     void rejoinsFormerPrimaryWithLeftoverRecoveryTarget() throws Exception {
         primary.sql("ALTER SYSTEM SET recovery_target_time = '2020-01-01 00:00:00+00'");
         primary.sql("ALTER SYSTEM SET recovery_target_action = promote");
-        primary.obey(2, 3, new OrderAction.Fence(OrderAction.FenceMode.IMMEDIATE));
-        standby.obey(2, 3, new OrderAction.Detach());
-        standby.obey(2, 4, new OrderAction.Promote(new Synchronous(1, Set.of(primary.node))));
+        primary.execute(2, 3, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
+        standby.execute(2, 3, new CommandAction.Detach());
+        standby.execute(2, 4, new CommandAction.Promote(new SyncQuorum(1, Set.of(primary.node))));
 
-        primary.obey(2, 5, standby.followed());
+        primary.execute(2, 5, standby.followAction());
         standby.sql("INSERT INTO orders VALUES (7)");
 
         await().until(() -> primary.sql("SELECT max(id) FROM orders").equals("7"));
@@ -230,31 +231,32 @@ class DriftOnPostgresIT {
     void repointsAndPromotesStandbyWhoseReplayIsPaused() throws Exception {
         standby.sql("SELECT pg_wal_replay_pause()");
         primary.sql("INSERT INTO orders VALUES (7)");
-        standby.obey(2, 3, new OrderAction.Detach());
+        standby.execute(2, 3, new CommandAction.Detach());
         awaitDrift(standby, "WAL replay was paused");
 
         standby.sql("SELECT pg_wal_replay_pause()");
-        standby.obey(2, 4, primary.followed());
+        standby.execute(2, 4, primary.followAction());
 
         standby.sql("SELECT pg_wal_replay_pause()");
         primary.sql("INSERT INTO orders VALUES (8)");
-        standby.obey(3, 5, new OrderAction.Detach());
-        standby.obey(3, 6, new OrderAction.Promote(Synchronous.NONE));
+        standby.execute(3, 5, new CommandAction.Detach());
+        standby.execute(3, 6, new CommandAction.Promote(SyncQuorum.NONE));
 
         assertThat(standby.sql("SELECT max(id) FROM orders")).isEqualTo("8");
     }
 
     @Test
     void aBaseBackupOfAStandbyCannotConnectInItsPlace() throws Exception {
-        Path copy = folder.resolve("copy");
+        Path copy = tempDirectory.resolve("copy");
         assertThat(run("pg_basebackup", "-D", copy.toString(), "-c", "fast", "-d", connection(standby))
                         .waitFor())
                 .isZero();
-        standby.obey(2, 3, new OrderAction.Detach());
+        standby.execute(2, 3, new CommandAction.Detach());
 
         Process server = run("postgres", "-D", copy.toString(), "-p", Integer.toString(FreePort.find()));
         try {
-            await().until(() -> Files.readString(folder.resolve("postgres.log")).contains("no password supplied"));
+            await().until(() ->
+                    Files.readString(tempDirectory.resolve("postgres.log")).contains("no password supplied"));
             assertThat(primary.sql("SELECT count(*) FROM pg_stat_replication")).isEqualTo("0");
         } finally {
             AgentUnderTest.signal("QUIT", Long.toString(server.pid()));
@@ -280,32 +282,32 @@ class DriftOnPostgresIT {
 
     @Test
     void doesNotStartARolledBackPrimaryOrRewindTheStandbyThatIsAhead() throws Exception {
-        Path snapshot = folder.resolve("snapshot");
+        Path snapshot = tempDirectory.resolve("snapshot");
         crashPrimary();
         assertThat(new ProcessBuilder("cp", "-a", primary.data().toString(), snapshot.toString())
                         .start()
                         .waitFor())
                 .isZero();
-        primary.obey(1, 3, resumeAtStandbysPosition());
+        primary.execute(1, 3, resumeAtStandbysPosition());
         primary.sql("INSERT INTO orders SELECT generate_series(1, 100)");
         // After a segment switch the standby's position lies behind blank pages, which is no sign of a rollback.
         primary.sql("SELECT pg_switch_wal()");
         await().until(() -> standby.report().position().equals(primary.report().position()));
         crashPrimary();
-        primary.obey(1, 4, resumeAtStandbysPosition());
+        primary.execute(1, 4, resumeAtStandbysPosition());
 
         crashPrimary();
         FileTree.delete(primary.data());
         Files.move(snapshot, primary.data());
-        OrderAnswer resumed = send(primary, 1, 5, resumeAtStandbysPosition());
+        CommandResponse resumed = send(primary, 1, 5, resumeAtStandbysPosition());
 
-        assertThat(resumed.outcome()).isEqualTo(OrderOutcome.FAILED);
+        assertThat(resumed.outcome()).isEqualTo(CommandOutcome.FAILED);
         awaitDrift(primary, "was rolled back");
         assertThat(primary.report().state()).isEqualTo(PostgresState.CRASHED);
 
         // Without a position the server starts, as it does when an operator starts it.
-        send(primary, 1, 6, new OrderAction.Resume());
-        OrderAnswer followed = send(standby, 1, 7, primary.followed());
+        send(primary, 1, 6, new CommandAction.Resume());
+        CommandResponse followed = send(standby, 1, 7, primary.followAction());
 
         assertThat(followed.detail()).contains("ahead of the primary");
         assertThat(standby.sql("SELECT count(*) FROM orders")).isEqualTo("101");
@@ -327,12 +329,12 @@ class DriftOnPostgresIT {
                 ALTER DATABASE postgres SET default_transaction_read_only = on;
                 ALTER DATABASE postgres SET default_transaction_isolation = serializable;
                 ALTER DATABASE postgres SET idle_session_timeout = '500ms'""");
-        primary.obey(1, 3, new OrderAction.Verify());
+        primary.execute(1, 3, new CommandAction.Verify());
 
-        standby.obey(1, 4, new OrderAction.Restart("new-sessions"));
-        standby.obey(2, 5, new OrderAction.Detach());
-        standby.obey(2, 6, new OrderAction.Promote(Synchronous.NONE));
-        standby.obey(2, 7, new OrderAction.Verify());
+        standby.execute(1, 4, new CommandAction.Restart("new-sessions"));
+        standby.execute(2, 5, new CommandAction.Detach());
+        standby.execute(2, 6, new CommandAction.Promote(SyncQuorum.NONE));
+        standby.execute(2, 7, new CommandAction.Verify());
     }
 
     private void promoteDuringConflict(String... conflicting) throws Exception {
@@ -346,8 +348,8 @@ class DriftOnPostgresIT {
             }
             primary.sql("INSERT INTO orders VALUES (7)");
 
-            standby.obey(2, 3, new OrderAction.Detach());
-            standby.obey(2, 4, new OrderAction.Promote(Synchronous.NONE));
+            standby.execute(2, 3, new CommandAction.Detach());
+            standby.execute(2, 4, new CommandAction.Promote(SyncQuorum.NONE));
 
             assertThat(standby.sql("SELECT max(id) FROM orders")).isEqualTo("7");
             assertThat(reader.isValid(5)).isFalse();
@@ -361,14 +363,14 @@ class DriftOnPostgresIT {
                 && Files.exists(primary.data().resolve("standby.signal")));
     }
 
-    private OrderAction resumeAtStandbysPosition() {
-        Optional<Position> position = standby.report().position();
+    private CommandAction resumeAtStandbysPosition() {
+        Optional<WalPosition> position = standby.report().position();
         assertThat(position).isPresent();
-        return new OrderAction.Resume(position);
+        return new CommandAction.Resume(position);
     }
 
-    private static OrderAnswer send(AgentUnderTest node, long epoch, long step, OrderAction action) {
-        return node.api().order(node.order(epoch, step, action));
+    private static CommandResponse send(AgentUnderTest node, long epoch, long step, CommandAction action) {
+        return node.api().execute(node.command(epoch, step, action));
     }
 
     private static Drift awaitDrift(AgentUnderTest node, String text) {
@@ -385,7 +387,7 @@ class DriftOnPostgresIT {
     }
 
     private Process receiveWal(String name) throws IOException {
-        Path directory = Files.createDirectory(folder.resolve(name + "-wal"));
+        Path directory = Files.createDirectory(tempDirectory.resolve(name + "-wal"));
         return run(
                 "pg_receivewal",
                 "--synchronous",
@@ -402,13 +404,13 @@ class DriftOnPostgresIT {
 
     /** Starts a PostgreSQL program that logs to PROGRAM.log. Only client programs get the password. */
     private Process run(String program, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(PostgresForAgents.withoutRoot());
-        command.add(programs.resolve(program).toString());
+        List<String> command = new ArrayList<>(TestPostgresBinaries.unprivilegedPrefix());
+        command.add(binDir.resolve(program).toString());
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve(program + ".log").toFile()));
+                        tempDirectory.resolve(program + ".log").toFile()));
         if (!program.equals("postgres")) {
             builder.environment().put("PGPASSWORD", AgentUnderTest.PASSWORD);
         }

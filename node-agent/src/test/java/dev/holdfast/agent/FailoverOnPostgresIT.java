@@ -3,18 +3,18 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.agent.order.KilledMidway;
-import dev.holdfast.agent.process.OrdinaryUser;
+import dev.holdfast.agent.command.InterruptedCommand;
+import dev.holdfast.agent.process.UnprivilegedUser;
 import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.OrderAction;
-import dev.holdfast.api.agent.OrderAnswer;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.agent.PostgresState;
-import dev.holdfast.model.replication.DivergedTail;
+import dev.holdfast.model.replication.DivergedWal;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.replication.Promotable;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -36,31 +36,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.web.client.HttpClientErrorException;
 
-/** A whole failover by orders, on real servers: without {@code pg_basebackup} and {@code pg_rewind}, and with them. */
+/** Tests a complete failover on real servers, with and without {@code pg_basebackup} and {@code pg_rewind}. */
 class FailoverOnPostgresIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    static List<Path> programs() throws Exception {
-        List<Path> all = new ArrayList<>(List.of(PostgresForAgents.programs()));
-        PostgresForAgents.installed().ifPresent(all::add);
-        all.addAll(PostgresForAgents.ofOtherVersions());
+    static List<Path> binDirs() throws Exception {
+        List<Path> all = new ArrayList<>(List.of(TestPostgresBinaries.binDir()));
+        TestPostgresBinaries.installed().ifPresent(all::add);
+        all.addAll(TestPostgresBinaries.otherVersions());
         return all;
     }
 
     @ParameterizedTest
-    @MethodSource("programs")
-    void noAcknowledgedWriteIsLostAndTheOldPrimaryFollows(Path programs) throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    @MethodSource("binDirs")
+    void failoverLosesNoAcknowledgedWriteAndFormerPrimaryRejoins(Path binDir) throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             a.sql("CREATE TABLE orders (id int PRIMARY KEY)");
-            b.obey(1, 1, a.followed());
-            Synchronous synchronous = new Synchronous(1, Set.of(b.node));
-            a.obey(1, 2, new OrderAction.Synchronise(synchronous));
+            b.execute(1, 1, a.followAction());
+            SyncQuorum quorum = new SyncQuorum(1, Set.of(b.node));
+            a.execute(1, 2, new CommandAction.Synchronize(quorum));
             a.sql("INSERT INTO orders VALUES (1)");
             a.awaitProbe("/primary", 200);
             b.awaitProbe("/replica?lag=10MB", 200);
@@ -70,7 +70,7 @@ class FailoverOnPostgresIT {
             assertThat(a.probe("/replica")).isEqualTo(503);
             assertThat(a.send("OPTIONS", "/primary").statusCode()).isEqualTo(200);
             assertThat(a.send("HEAD", "/read-only").statusCode()).isEqualTo(200);
-            // As load balancers ask that were set up for Patroni.
+            // The requests of load balancers that were configured for Patroni.
             assertThat(a.send("OPTIONS", "/").statusCode()).isEqualTo(200);
             assertThat(a.probe("/master")).isEqualTo(200);
             assertThat(a.probe("/standby-leader")).isEqualTo(503);
@@ -82,152 +82,149 @@ class FailoverOnPostgresIT {
             assertThat(b.probe("/primary?wait=50ms")).isEqualTo(503);
 
             AgentReport before = a.report();
-            assertThat(before.sender().orElseThrow().inForce()).isEqualTo(synchronous);
+            assertThat(before.sender().orElseThrow().effective()).isEqualTo(quorum);
             assertThat(before.sender().get().flushed()).containsKey(b.node);
             assertThat(before.forkedAt()).contains(Lsn.ZERO);
             assertThat(b.report().upstream()).contains(a.node);
-            assertThat(b.report().clonedBy()).contains(new OrderNumber(1, 1));
-            assertThat(a.obey(1, 3, new OrderAction.Verify()).detail()).contains("acknowledged");
+            assertThat(b.report().clonedBy()).contains(new FencingToken(1, 1));
+            assertThat(a.execute(1, 3, new CommandAction.Verify()).detail()).contains("acknowledged");
             assertThat(a.sql("SELECT epoch || ' ' || step FROM holdfast.ledger"))
                     .isEqualTo("1 3");
 
-            AgentReport detached = report(b.obey(2, 3, new OrderAction.Detach()));
+            AgentReport detached = report(b.execute(2, 3, new CommandAction.Detach()));
             assertThat(detached.promotable()).isEqualTo(Promotable.DETACHED);
             assertThat(detached.upstream()).isEmpty();
             Future<?> commit = CompletableFuture.runAsync(
                     () -> insert(a, 2), task -> Thread.ofPlatform().start(task));
-            Awaitility.await().atMost(PATIENCE).until(() -> waitsForStandby(a));
+            Awaitility.await().atMost(TIMEOUT).until(() -> waitsForStandby(a));
 
-            AgentReport promoted = report(b.obey(2, 4, new OrderAction.Promote(Synchronous.NONE)));
+            AgentReport promoted = report(b.execute(2, 4, new CommandAction.Promote(SyncQuorum.NONE)));
             assertThat(promoted.role()).contains(PostgresRole.PRIMARY);
             assertThat(promoted.promotable()).isEqualTo(Promotable.NO);
             assertThat(promoted.position().orElseThrow().timeline())
                     .isEqualTo(detached.position().orElseThrow().timeline() + 1);
             assertThat(promoted.forkedAt().orElseThrow())
                     .isGreaterThanOrEqualTo(detached.position().get().flushed());
-            assertThat(b.obey(2, 5, new OrderAction.Promote(Synchronous.NONE)).detail())
-                    .isEqualTo("holds already");
+            assertThat(b.execute(2, 5, new CommandAction.Promote(SyncQuorum.NONE))
+                            .detail())
+                    .isEqualTo("already satisfied");
             b.sql("INSERT INTO orders VALUES (3)");
             assertThat(commit).isNotDone();
 
-            OrderAnswer followed = a.obey(2, 5, b.followed());
+            CommandResponse followed = a.execute(2, 5, b.followAction());
             assertThatThrownBy(commit::get).isInstanceOf(ExecutionException.class);
-            assertThat(followed.keptDirectory())
-                    .hasValueSatisfying(
-                            kept -> assertThat(Path.of(kept, "PG_VERSION")).exists());
-            boolean rewinds = Files.exists(programs.resolve("pg_rewind"));
+            assertThat(followed.retainedDirectory())
+                    .hasValueSatisfying(retained ->
+                            assertThat(Path.of(retained, "PG_VERSION")).exists());
+            boolean rewinds = Files.exists(binDir.resolve("pg_rewind"));
             assertThat(followed.detail()).startsWith(rewinds ? "rewound" : "cloned");
-            DivergedTail replaced = a.report().exposure().diverged().getLast();
-            assertThat(replaced.kept()).isEqualTo(followed.keptDirectory());
-            assertThat(followed.detail()).startsWith(replaced.how().orElseThrow());
+            DivergedWal replaced = a.report().exposure().divergedWal().getLast();
+            assertThat(replaced.retainedDirectory()).isEqualTo(followed.retainedDirectory());
+            assertThat(followed.detail()).startsWith(replaced.rejoinMethod().orElseThrow());
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> a.sql("SELECT string_agg(id::text, ',' ORDER BY id) FROM orders")
                             .equals("1,3"));
             a.awaitProbe("/replica", 200);
             b.awaitProbe("/primary", 200);
 
-            assertThatThrownBy(() -> a.api().order(a.order(1, 9, new OrderAction.Resume())))
+            assertThatThrownBy(() -> a.api().execute(a.command(1, 9, new CommandAction.Resume())))
                     .isInstanceOfSatisfying(
                             HttpClientErrorException.Conflict.class,
-                            refusal -> assertThat(refusal.getResponseBodyAsString())
-                                    .contains("\"stale-order\"", "step 9 of epoch 1", "step 5 of epoch 2"));
+                            rejection -> assertThat(rejection.getResponseBodyAsString())
+                                    .contains("\"stale-command\"", "step 9 of epoch 1", "step 5 of epoch 2"));
         }
     }
 
     @Test
     @Tag("system")
-    void aKilledPrimaryIsNoticedStaysDownAndLetsClientsInOnceItsStandbyHasEverything() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs)
+    void killedPrimaryStaysDownAndAcceptsClientsAfterStandbyCatchesUp() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir)
                         .with("holdfast.agent.postgres.stream-timeout", "5s")
                         .start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            a.obey(1, 2, new OrderAction.Synchronise(new Synchronous(1, Set.of(b.node))));
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            a.execute(1, 2, new CommandAction.Synchronize(new SyncQuorum(1, Set.of(b.node))));
             a.signal("KILL");
-            Awaitility.await().atMost(PATIENCE).until(() -> a.report().state() == PostgresState.CRASHED);
+            Awaitility.await().atMost(TIMEOUT).until(() -> a.report().state() == PostgresState.CRASHED);
             assertThat(a.report().position()).isEmpty();
             assertThat(a.report().role()).contains(PostgresRole.PRIMARY);
-            Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> Files.exists(a.data().resolve("standby.signal")));
+            Awaitility.await().atMost(TIMEOUT).until(() -> Files.exists(a.data().resolve("standby.signal")));
             assertThat(a.probe("/primary")).isEqualTo(503);
 
-            a.obey(1, 3, new OrderAction.Resume());
+            a.execute(1, 3, new CommandAction.Resume());
             a.awaitProbe("/primary", 200);
             assertThat(a.sql("SELECT pg_is_in_recovery()")).isEqualTo("f");
             assertThat(a.data().resolve("standby.signal")).doesNotExist();
 
             b.signal("KILL");
-            Awaitility.await().atMost(PATIENCE).until(() -> b.probe("/replica") == 503);
-            b.awaitProbe("/replica", 200); // A standby is started again without an order.
+            Awaitility.await().atMost(TIMEOUT).until(() -> b.probe("/replica") == 503);
+            b.awaitProbe("/replica", 200); // A standby is restarted without a command.
 
-            AgentReport stopped = report(a.obey(1, 4, new OrderAction.Fence(OrderAction.FenceMode.FAST)));
+            AgentReport stopped = report(a.execute(1, 4, new CommandAction.Fence(CommandAction.FenceMode.FAST)));
             assertThat(stopped.state()).isEqualTo(PostgresState.FENCED);
             assertThat(stopped.stoppedCleanly()).isTrue();
-            assertThat(stopped.position()).isEqualTo(b.report().position()); // It had everything, to the byte.
-            a.obey(1, 5, new OrderAction.Resume());
+            assertThat(stopped.position()).isEqualTo(b.report().position()); // The standby has all WAL.
+            a.execute(1, 5, new CommandAction.Resume());
             a.awaitProbe("/primary", 200);
 
-            b.obey(1, 6, new OrderAction.Fence(OrderAction.FenceMode.FAST));
+            b.execute(1, 6, new CommandAction.Fence(CommandAction.FenceMode.FAST));
             assertThat(b.report().state()).isEqualTo(PostgresState.FENCED);
             assertThat(b.report().stoppedCleanly()).isFalse();
-            assertThat(b.obey(1, 7, new OrderAction.Fence(OrderAction.FenceMode.FAST))
+            assertThat(b.execute(1, 7, new CommandAction.Fence(CommandAction.FenceMode.FAST))
                             .detail())
-                    .isEqualTo("holds already");
-            a.obey(1, 6, new OrderAction.Fence(OrderAction.FenceMode.IMMEDIATE));
+                    .isEqualTo("already satisfied");
+            a.execute(1, 6, new CommandAction.Fence(CommandAction.FenceMode.IMMEDIATE));
             assertThat(a.data().resolve("postmaster.pid")).doesNotExist();
-            OrderAnswer waits = a.api().order(a.order(1, 7, new OrderAction.Resume()));
-            b.obey(1, 8, new OrderAction.Resume());
-            assertThat(waits.detail()).contains("kept out");
+            CommandResponse blocked = a.api().execute(a.command(1, 7, new CommandAction.Resume()));
+            b.execute(1, 8, new CommandAction.Resume());
+            assertThat(blocked.detail()).contains("Clients remain blocked");
             a.awaitProbe("/primary", 200);
         }
     }
 
-    /** It was marked as a standby while it was down, so that nobody gets a second primary. */
+    /**
+     * The server was marked as a standby while it was down, so that an external start cannot create a second primary.
+     */
     @Test
     @Tag("system")
-    void aPrimaryThatSomebodyElseHasStartedAgainBecomesOneAgain() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    void resumesPrimaryThatWasStartedExternally() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             a.signal("KILL");
-            Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> Files.exists(a.data().resolve("standby.signal")));
-            List<String> start = new ArrayList<>(new OrdinaryUser(a.data(), Optional.empty()).prefix());
+            Awaitility.await().atMost(TIMEOUT).until(() -> Files.exists(a.data().resolve("standby.signal")));
+            List<String> start = new ArrayList<>(new UnprivilegedUser(a.data(), Optional.empty()).commandPrefix());
             start.addAll(List.of(
-                    programs.resolve("postgres").toString(), "-D", a.data().toString()));
+                    binDir.resolve("postgres").toString(), "-D", a.data().toString()));
             start.addAll(List.of("-p", Integer.toString(a.address().port())));
             new ProcessBuilder(start)
                     .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("started-by-others.log").toFile())
+                    .redirectOutput(directory.resolve("started-by-others.log").toFile())
                     .start();
-            Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> a.report().role().equals(Optional.of(PostgresRole.STANDBY)));
+            Awaitility.await().atMost(TIMEOUT).until(() -> a.report().role().equals(Optional.of(PostgresRole.STANDBY)));
 
-            a.obey(1, 2, new OrderAction.Resume());
+            a.execute(1, 2, new CommandAction.Resume());
 
             assertThat(a.sql("SELECT pg_is_in_recovery()")).isEqualTo("f");
             a.awaitProbe("/primary", 200);
         }
     }
 
-    /** The copy needs the slot that the standby has. */
+    /** The clone needs the slot that the standby is using. */
     @Test
     @Tag("system")
-    void aStandbyThatRunsIsReplacedByACopy() throws Exception {
-        Path programs = PostgresForAgents.installedOrSkip();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
+    void reinitializesRunningStandby() throws Exception {
+        Path binDir = TestPostgresBinaries.installedOrSkip();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
 
-            OrderAnswer cloned =
-                    b.obey(1, 2, new OrderAction.Reinitialise(a.node, a.address(), Optional.of(new OrderNumber(1, 2))));
+            CommandResponse cloned = b.execute(
+                    1, 2, new CommandAction.Reinitialize(a.node, a.address(), Optional.of(new FencingToken(1, 2))));
 
             assertThat(cloned.detail()).startsWith("cloned");
             b.awaitProbe("/replica", 200);
@@ -236,17 +233,17 @@ class FailoverOnPostgresIT {
 
     @Test
     @Tag("system")
-    void theEndOfAServerIsReportedAtOnceAndNotAtTheNextLook() throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs())
+    void reportsServerExitBeforeNextCheck() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir())
                 .with("holdfast.agent.interval", "10s")
                 .start()) {
-            a.obey(1, 1, new OrderAction.Create());
+            a.execute(1, 1, new CommandAction.Create());
             a.signal("KILL");
             awaitCrashed(a);
 
-            a.obey(1, 2, new OrderAction.Resume());
+            a.execute(1, 2, new CommandAction.Resume());
             a.stopAgent();
-            a.start(); // Its server isn't this agent's child.
+            a.start(); // The server is not a child of this agent.
             a.awaitProbe("/health", 200);
             a.signal("KILL");
             awaitCrashed(a);
@@ -259,12 +256,12 @@ class FailoverOnPostgresIT {
                 .until(() -> agent.report().state() == PostgresState.CRASHED);
     }
 
-    /** The agent's own sessions go on while the server's first process hangs; nobody else gets in. */
+    /** The agent's existing sessions keep working while the postmaster hangs, but no client can connect. */
     @Test
     @Tag("system")
-    void aServerThatTakesNoNewSessionsIsNotVouchedFor() throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs()).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    void reportsNoPositionWhilePostmasterHangs() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             assertThat(a.report().position()).isPresent();
 
             a.signal("STOP");
@@ -279,11 +276,11 @@ class FailoverOnPostgresIT {
 
     @Test
     @Tag("system")
-    void aServerThatAnswersItsAgentNoMoreIsNotTakenForOneThatStarts() throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs())
+    void doesNotReportUnresponsiveServerAsStarting() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir())
                 .with("holdfast.agent.postgres.call-timeout", "1s")
                 .start()) {
-            a.obey(1, 1, new OrderAction.Create());
+            a.execute(1, 1, new CommandAction.Create());
             String sessions = a.sql(
                     "SELECT string_agg(pid::text, ' ') FROM pg_stat_activity WHERE application_name = 'holdfast-agent'");
             a.signal("STOP");
@@ -292,34 +289,35 @@ class FailoverOnPostgresIT {
             }
 
             a.awaitProbe("/health", 503);
-            AgentReport silent = a.report();
+            AgentReport unresponsive = a.report();
 
             for (String session : sessions.split(" ", -1)) {
                 AgentUnderTest.signal("CONT", session);
             }
             a.signal("CONT");
-            assertThat(silent.state()).isEqualTo(PostgresState.RUNNING);
-            assertThat(silent.position()).isEmpty();
+            assertThat(unresponsive.state()).isEqualTo(PostgresState.RUNNING);
+            assertThat(unresponsive.position()).isEmpty();
         }
     }
 
-    /** A switchover that was given up would else stop its primary all the same, once the checkpoint is done. */
+    /** Otherwise an aborted switchover would still stop its primary when the checkpoint completes. */
     @Test
     @Tag("system")
-    void aFenceThatWaitsForItsCheckpointIsCalledOffByTheNextEpoch() throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs()).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    void nextEpochCancelsFenceWaitingForCheckpoint() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             long server = a.postmaster();
             String checkpointer = a.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'");
             AgentUnderTest.signal("STOP", checkpointer);
             Thread fence = Thread.ofVirtual()
-                    .start(() -> a.api().order(a.order(2, 2, new OrderAction.Fence(OrderAction.FenceMode.FAST))));
+                    .start(() ->
+                            a.api().execute(a.command(2, 2, new CommandAction.Fence(CommandAction.FenceMode.FAST))));
             Awaitility.await()
                     .until(() -> a.sql("SELECT count(*) FROM pg_stat_activity WHERE query = 'CHECKPOINT'")
                             .equals("1"));
-            assertThat(a.probe("/primary")).isEqualTo(200); // It serves until it is told to stop.
+            assertThat(a.probe("/primary")).isEqualTo(200); // It serves until its shutdown starts.
 
-            a.obey(3, 3, new OrderAction.Resume());
+            a.execute(3, 3, new CommandAction.Resume());
 
             AgentUnderTest.signal("CONT", checkpointer);
             fence.join();
@@ -330,33 +328,33 @@ class FailoverOnPostgresIT {
 
     @Test
     @Tag("system")
-    void aPrimaryThatHearsNeitherItsStandbysNorTheControlPlaneEndsItsSessionsAndStops() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs)
+    void isolatedPrimaryTerminatesSessionsAndStops() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir)
                         .with("holdfast.agent.isolation-timeout", "3s")
                         .start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            a.obey(1, 2, new OrderAction.Synchronise(new Synchronous(1, Set.of(b.node))));
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            a.execute(1, 2, new CommandAction.Synchronize(new SyncQuorum(1, Set.of(b.node))));
             try (Connection before = a.connect();
                     Statement statement = before.createStatement()) {
-                b.obey(1, 4, new OrderAction.Fence(OrderAction.FenceMode.FAST));
-                a.awaitProbe("/health", 503); // Asking its state would be hearing the control plane.
+                b.execute(1, 4, new CommandAction.Fence(CommandAction.FenceMode.FAST));
+                a.awaitProbe("/health", 503); // A state request would count as control plane contact.
                 assertThatThrownBy(() -> statement.execute("SELECT 1")).isInstanceOf(SQLException.class);
             }
-            Awaitility.await().atMost(PATIENCE).until(() -> a.report().state() == PostgresState.FENCED);
+            Awaitility.await().atMost(TIMEOUT).until(() -> a.report().state() == PostgresState.FENCED);
             assertThat(a.report().stateDetail())
-                    .hasValueSatisfying(why -> assertThat(why).contains("heard"));
+                    .hasValueSatisfying(reason -> assertThat(reason).contains("no contact"));
         }
     }
 
     @Test
     @Tag("system")
-    void anAgentThatWasKilledGoesOnWithWhatMakesNoPrimary() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    void restartedAgentAdoptsServerAndResumesFence() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             long postmaster = a.postmaster();
             a.stopAgent();
             a.start();
@@ -364,24 +362,25 @@ class FailoverOnPostgresIT {
             assertThat(a.postmaster()).isEqualTo(postmaster);
             a.stopAgent();
 
-            KilledMidway.accept(
-                    a.folder.resolve("agent"), a.order(2, 3, new OrderAction.Fence(OrderAction.FenceMode.FAST)));
+            InterruptedCommand.persist(
+                    a.directory.resolve("agent"),
+                    a.command(2, 3, new CommandAction.Fence(CommandAction.FenceMode.FAST)));
             a.start();
-            Awaitility.await().atMost(PATIENCE).until(() -> a.report().state() == PostgresState.FENCED);
+            Awaitility.await().atMost(TIMEOUT).until(() -> a.report().state() == PostgresState.FENCED);
             assertThat(a.data().resolve("standby.signal")).exists();
             a.stopAgent();
             a.start();
             AgentReport report = a.report();
-            assertThat(report.accepted()).isEqualTo(new OrderNumber(2, 3));
+            assertThat(report.acceptedToken()).isEqualTo(new FencingToken(2, 3));
             Awaitility.await()
                     .during(Duration.ofSeconds(1))
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> a.report().state() == PostgresState.FENCED);
         }
     }
 
-    private static AgentReport report(OrderAnswer answer) {
-        return answer.report().orElseThrow();
+    private static AgentReport report(CommandResponse response) {
+        return response.report().orElseThrow();
     }
 
     private static void insert(AgentUnderTest agent, int id) {

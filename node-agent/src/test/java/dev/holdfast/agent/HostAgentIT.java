@@ -7,9 +7,9 @@ import dev.holdfast.agent.artifact.FileServer;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.host.HostApi;
-import dev.holdfast.api.host.InstanceOrder;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.api.host.InstanceReport.State;
+import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.topology.NodeId;
@@ -36,15 +36,15 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
-/** The whole agent of a host, as region-service sees it. */
+/** Tests a host agent through the API that region-service uses. */
 class HostAgentIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final NodeId ID = new NodeId("shop-1");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private FileServer files;
 
@@ -70,7 +70,7 @@ class HostAgentIT {
                                         "--server.port=0",
                                         "--server.address=127.0.0.1",
                                         "--logging.structured.format.console=",
-                                        "--holdfast.agent.state-directory=" + folder,
+                                        "--holdfast.agent.state-directory=" + directory,
                                         "--holdfast.access.tokens[0].name=region-service",
                                         "--holdfast.access.tokens[0].sha256=" + TokenDirectory.sha256("service-token"),
                                         "--holdfast.access.tokens[0].scopes=service",
@@ -98,8 +98,8 @@ class HostAgentIT {
                 .createClient(HostApi.class);
     }
 
-    private InstanceOrder order(Map<String, String> environment) {
-        return new InstanceOrder(
+    private InstanceSpec spec(Map<String, String> environment) {
+        return new InstanceSpec(
                 files.serve("/shop.sh", "echo ready\nexec sleep 1000\n"),
                 List.of("sh", "{artifact}"),
                 environment,
@@ -110,20 +110,20 @@ class HostAgentIT {
                 Duration.ofSeconds(30));
     }
 
-    private static void refuses(ProblemCode code, Callable<?> request) {
-        assertThatThrownBy(request::call).isInstanceOfSatisfying(HttpClientErrorException.class, refusal -> {
-            assertThat(refusal.getStatusCode().value()).isEqualTo(code.status());
-            assertThat(refusal.getResponseBodyAsString()).contains('"' + code.code() + '"');
+    private static void assertRejected(ProblemCode code, Callable<?> request) {
+        assertThatThrownBy(request::call).isInstanceOfSatisfying(HttpClientErrorException.class, rejection -> {
+            assertThat(rejection.getStatusCode().value()).isEqualTo(code.status());
+            assertThat(rejection.getResponseBodyAsString()).contains('"' + code.code() + '"');
         });
     }
 
     @Test
-    void runsInstancesAndNothingOfPostgresql() {
+    void runsInstancesWithoutPostgresBeans() {
         HostApi api = api("service-token", "host-1");
 
-        assertThat(api.run(ID, order(Map.of())).id()).isEqualTo(ID);
+        assertThat(api.run(ID, spec(Map.of())).id()).isEqualTo(ID);
 
-        Awaitility.await().atMost(PATIENCE).until(() -> api.output(ID, 10).equals(List.of("ready")));
+        Awaitility.await().atMost(TIMEOUT).until(() -> api.output(ID, 10).equals(List.of("ready")));
         assertThat(api.instances())
                 .singleElement()
                 .extracting(InstanceReport::state)
@@ -138,33 +138,35 @@ class HostAgentIT {
                         "holdfast_agent_instance_restarts_total 0.0");
         assertThat(context.getBeanNamesForType(PostgresEngine.class)).isEmpty();
 
-        Awaitility.await().atMost(PATIENCE).until(() -> api.end(ID).state() == State.ENDED);
+        Awaitility.await().atMost(TIMEOUT).until(() -> api.terminate(ID).state() == State.TERMINATED);
     }
 
     @Test
-    void takesOrdersFromServicesThatMeanThisHost() {
-        InstanceOrder order = order(Map.of());
+    void acceptsOnlyServiceRequestsForThisHost() {
+        InstanceSpec spec = spec(Map.of());
 
-        refuses(ProblemCode.FORBIDDEN, () -> api("admin-token", "host-1").run(ID, order));
-        refuses(ProblemCode.FORBIDDEN, () -> api("admin-token", "host-1").end(ID));
-        refuses(ProblemCode.WRONG_HOST, () -> api("service-token", "host-2").run(ID, order));
-        refuses(ProblemCode.WRONG_HOST, () -> api("service-token", "host-2").instances());
+        assertRejected(ProblemCode.FORBIDDEN, () -> api("admin-token", "host-1").run(ID, spec));
+        assertRejected(ProblemCode.FORBIDDEN, () -> api("admin-token", "host-1").terminate(ID));
+        assertRejected(
+                ProblemCode.WRONG_HOST, () -> api("service-token", "host-2").run(ID, spec));
+        assertRejected(
+                ProblemCode.WRONG_HOST, () -> api("service-token", "host-2").instances());
 
         assertThat(api("admin-token", "host-1").instances()).isEmpty();
     }
 
     @Test
-    void refusesWhatNoProcessCanBeGiven() {
+    void rejectsInvalidRequests() {
         HostApi api = api("service-token", "host-1");
 
-        refuses(ProblemCode.VALIDATION_FAILED, () -> api.run(ID, order(Map.of("shop.url", "a"))));
-        refuses(ProblemCode.VALIDATION_FAILED, () -> api.output(ID, 1001));
+        assertRejected(ProblemCode.VALIDATION_FAILED, () -> api.run(ID, spec(Map.of("shop.url", "a"))));
+        assertRejected(ProblemCode.VALIDATION_FAILED, () -> api.output(ID, 1001));
 
         assertThat(api.instances()).isEmpty();
     }
 
     @Test
-    void tellsWhatIsLackingWhenItIsForNobody() {
+    void failsToStartWithoutHostOrCluster() {
         assertThatThrownBy(() -> run().close()).rootCause().hasMessageContaining("holdfast.agent.host");
     }
 }

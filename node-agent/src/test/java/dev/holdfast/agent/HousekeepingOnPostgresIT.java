@@ -2,7 +2,7 @@ package dev.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.api.agent.OrderAction;
+import dev.holdfast.api.agent.CommandAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,38 +13,39 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node's disks would fill up with is cut back while its server runs. */
+/** Tests that files that could fill a node's disks are cleaned up while its server runs. */
 @Tag("system")
 class HousekeepingOnPostgresIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final int TOO_LARGE = 17 << 20;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void theServersLogStaysSmallAndReplacedDataGoOnceTheCopyStreams() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs)
-                        .with("holdfast.agent.keep-replaced", "0s")
+    void rotatesServerLogAndDeletesReplacedDataOnceStreaming() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir)
+                        .with("holdfast.agent.replaced-data-retention", "0s")
                         .start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            Path replaced = Path.of(b.obey(2, 2, new OrderAction.Reinitialise(a.node, a.address(), Optional.empty()))
-                    .keptDirectory()
-                    .orElseThrow());
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            Path replaced =
+                    Path.of(b.execute(2, 2, new CommandAction.Reinitialize(a.node, a.address(), Optional.empty()))
+                            .retainedDirectory()
+                            .orElseThrow());
 
-            Path log = a.folder.resolve("agent/postgres.log");
+            Path log = a.directory.resolve("agent/postgres.log");
             Files.write(log, new byte[TOO_LARGE], StandardOpenOption.APPEND);
-            Awaitility.await().atMost(PATIENCE).until(() -> Files.size(log) < TOO_LARGE);
+            Awaitility.await().atMost(TIMEOUT).until(() -> Files.size(log) < TOO_LARGE);
             a.sql("DO $$ BEGIN RAISE LOG 'it is still written'; END $$");
 
             assertThat(log).content().contains("it is still written").doesNotContain("\0");
-            Awaitility.await().atMost(PATIENCE).until(() -> Files.notExists(replaced));
-            assertThat(b.report().keptDirectories()).isEmpty();
+            Awaitility.await().atMost(TIMEOUT).until(() -> Files.notExists(replaced));
+            assertThat(b.report().retainedDirectories()).isEmpty();
             b.awaitProbe("/replica", 200);
         }
     }

@@ -3,21 +3,21 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.command.PostgresCommandHandler;
 import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.order.AgentRecord;
-import dev.holdfast.agent.order.OrderDesk;
-import dev.holdfast.agent.order.PostgresWork;
 import dev.holdfast.agent.postgres.PostgresEngine;
-import dev.holdfast.api.agent.AgentOrder;
+import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.OrderAction;
-import dev.holdfast.api.agent.OrderAnswer;
-import dev.holdfast.api.agent.OrderOutcome;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.agent.PostgresState;
-import dev.holdfast.model.replication.DivergedTail;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.DivergedWal;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.NodeId;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A primary under a lease, on real servers. */
+/** Tests the primary lease on real servers. */
 @Tag("system")
 class LeaseOnPostgresIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration SHORT = Duration.ofSeconds(3);
 
@@ -45,153 +45,153 @@ class LeaseOnPostgresIT {
 
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    private static Path programs;
+    private static Path binDir;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeAll
     static void unpack() throws Exception {
-        programs = PostgresForAgents.programs();
+        binDir = TestPostgresBinaries.binDir();
     }
 
     private AgentUnderTest agent(String name) throws Exception {
-        return new AgentUnderTest(name, folder, programs).start();
+        return new AgentUnderTest(name, directory, binDir).start();
     }
 
-    private static OrderAction lease(AgentUnderTest agent, Duration length) {
+    private static CommandAction lease(AgentUnderTest agent, Duration duration) {
         AgentReport report = agent.report();
-        return new OrderAction.Lease(report.instance(), report.uptime().plus(length));
+        return new CommandAction.Lease(report.instance(), report.uptime().plus(duration));
     }
 
-    private static boolean serves(AgentUnderTest agent) {
+    private static boolean isServing(AgentUnderTest agent) {
         return Files.exists(agent.data().resolve("postmaster.pid"))
                 && agent.report().state() == PostgresState.RUNNING;
     }
 
     @Test
-    void aPrimaryWhoseLeaseRunsOutEndsItsSessionsAndRunsAgainUnderANewOneOnly() throws Exception {
+    void primaryStopsOnLeaseExpiryAndResumesOnlyWithNewLease() throws Exception {
         try (AgentUnderTest a = agent("db-1")) {
-            a.obey(1, 1, new OrderAction.Create());
-            a.obey(1, 2, lease(a, SHORT));
-            assertThat(a.report().exposure().lease().orElseThrow()).isPositive();
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(1, 2, lease(a, SHORT));
+            assertThat(a.report().exposure().leaseRemaining().orElseThrow()).isPositive();
             long postmaster = a.postmaster();
             try (Connection before = a.connect();
                     Statement statement = before.createStatement()) {
-                Awaitility.await().atMost(PATIENCE).until(() -> a.report().state() == PostgresState.FENCED);
+                Awaitility.await().atMost(TIMEOUT).until(() -> a.report().state() == PostgresState.FENCED);
                 assertThatThrownBy(() -> statement.execute("SELECT 1")).isInstanceOf(SQLException.class);
             }
             assertThat(ProcessHandle.of(postmaster).filter(ProcessHandle::isAlive))
                     .isEmpty();
-            assertThat(a.report().stateDetail()).contains("its lease has run out");
-            // The server is gone a little before.
+            assertThat(a.report().stateDetail()).contains("the primary lease expired");
+            // The server stops shortly before expiry.
             Awaitility.await()
-                    .atMost(PATIENCE)
-                    .until(() -> a.report().exposure().lease().equals(Optional.of(Duration.ZERO)));
+                    .atMost(TIMEOUT)
+                    .until(() -> a.report().exposure().leaseRemaining().equals(Optional.of(Duration.ZERO)));
 
-            OrderAnswer without = a.api().order(a.order(1, 3, new OrderAction.Resume()));
-            assertThat(without.outcome()).isEqualTo(OrderOutcome.FAILED);
-            assertThat(without.detail()).contains("none runs");
+            CommandResponse withoutLease = a.api().execute(a.command(1, 3, new CommandAction.Resume()));
+            assertThat(withoutLease.outcome()).isEqualTo(CommandOutcome.FAILED);
+            assertThat(withoutLease.detail()).contains("without a valid lease");
 
-            a.obey(1, 3, lease(a, LONG));
-            a.obey(1, 3, new OrderAction.Resume());
+            a.execute(1, 3, lease(a, LONG));
+            a.execute(1, 3, new CommandAction.Resume());
             a.awaitProbe("/primary", 200);
         }
     }
 
     @Test
-    void theServerOfAnAgentThatIsGoneEndsWithItsLease() throws Exception {
+    void watchdogStopsServerWhenAgentIsDown() throws Exception {
         try (AgentUnderTest a = agent("db-1")) {
-            a.obey(1, 1, new OrderAction.Create());
-            a.obey(1, 2, lease(a, MEDIUM));
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(1, 2, lease(a, MEDIUM));
             long postmaster = a.postmaster();
             try (Connection session = a.connect();
                     Statement statement = session.createStatement()) {
                 a.stopAgent();
                 assertThat(statement.execute("SELECT 1")).isTrue();
                 Awaitility.await()
-                        .atMost(PATIENCE)
+                        .atMost(TIMEOUT)
                         .until(() -> ProcessHandle.of(postmaster)
                                 .filter(ProcessHandle::isAlive)
                                 .isEmpty());
                 assertThatThrownBy(() -> statement.execute("SELECT 1")).isInstanceOf(SQLException.class);
             }
             a.start();
-            AgentReport back = a.report();
-            assertThat(back.exposure().lease()).contains(Duration.ZERO);
-            Awaitility.await().atMost(PATIENCE).until(() -> a.report().state() == PostgresState.FENCED);
+            AgentReport afterRestart = a.report();
+            assertThat(afterRestart.exposure().leaseRemaining()).contains(Duration.ZERO);
+            Awaitility.await().atMost(TIMEOUT).until(() -> a.report().state() == PostgresState.FENCED);
         }
     }
 
     @Test
-    void anAgentThatComesBackGoesOnUnderTheLeaseThatRunsAndTakesNoneOfItsPredecessors() throws Exception {
+    void restartedAgentKeepsLeaseAndRejectsGrantsToPredecessor() throws Exception {
         try (AgentUnderTest a = agent("db-1")) {
-            a.obey(1, 1, new OrderAction.Create());
-            a.obey(1, 2, lease(a, LONG));
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(1, 2, lease(a, LONG));
             long postmaster = a.postmaster();
-            OrderAction predecessors = lease(a, LONG.plus(LONG));
+            CommandAction staleLease = lease(a, LONG.plus(LONG));
             a.stopAgent();
             a.start();
             a.awaitProbe("/primary", 200);
             assertThat(a.postmaster()).isEqualTo(postmaster);
-            assertThat(a.report().exposure().lease().orElseThrow()).isBetween(Duration.ofMinutes(1), LONG);
+            assertThat(a.report().exposure().leaseRemaining().orElseThrow()).isBetween(Duration.ofMinutes(1), LONG);
 
-            OrderAnswer refused = a.api().order(a.order(1, 3, predecessors));
-            assertThat(refused.outcome()).isEqualTo(OrderOutcome.FAILED);
-            assertThat(refused.detail()).contains("an agent that has ended");
+            CommandResponse rejected = a.api().execute(a.command(1, 3, staleLease));
+            assertThat(rejected.outcome()).isEqualTo(CommandOutcome.FAILED);
+            assertThat(rejected.detail()).contains("a previous agent process");
         }
     }
 
     @Test
-    void aWatchdogThatIsKilledIsReplacedAndEndsWithTheNeedForALeaseWhichTheServerOutlives() throws Exception {
+    void watchdogIsRestartedAndExitsOnReleaseWithoutStoppingServer() throws Exception {
         try (AgentUnderTest a = agent("db-1")) {
-            a.obey(1, 1, new OrderAction.Create());
-            a.obey(1, 2, lease(a, MEDIUM));
-            Path lease = a.folder.resolve("agent/lease");
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(1, 2, lease(a, MEDIUM));
+            Path lease = a.directory.resolve("agent/lease");
             assertThat(lease).exists();
             long first = watchdog(lease);
             ProcessHandle.of(first).orElseThrow().destroyForcibly();
-            Awaitility.await().atMost(PATIENCE).until(() -> watchdog(lease) != first);
+            Awaitility.await().atMost(TIMEOUT).until(() -> watchdog(lease) != first);
             long second = watchdog(lease);
 
-            a.obey(1, 3, new OrderAction.Release());
+            a.execute(1, 3, new CommandAction.Release());
 
-            assertThat(a.report().exposure().lease()).isEmpty();
+            assertThat(a.report().exposure().leaseRemaining()).isEmpty();
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> !Files.exists(lease)
                             && ProcessHandle.of(second)
                                     .filter(ProcessHandle::isAlive)
                                     .isEmpty());
-            Awaitility.await().during(MEDIUM).atMost(PATIENCE).until(() -> serves(a));
+            Awaitility.await().during(MEDIUM).atMost(TIMEOUT).until(() -> isServing(a));
         }
     }
 
     @Test
-    void aPrimaryWithoutTheLeaseThatItNeedsChangesNotWhomCommitsWaitFor() throws Exception {
+    void primaryWithoutValidLeaseDoesNotChangeQuorum() throws Exception {
         try (AgentUnderTest a = agent("db-1")) {
-            a.obey(1, 1, new OrderAction.Create());
-            a.obey(1, 2, new OrderAction.Synchronise(new Synchronous(1, Set.of(new NodeId("db-2")))));
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(1, 2, new CommandAction.Synchronize(new SyncQuorum(1, Set.of(new NodeId("db-2")))));
             String before = a.sql("SHOW synchronous_standby_names");
-            AgentRecord own = a.part(OrderDesk.class).record();
+            AgentRecord current = a.bean(CommandExecutor.class).record();
             AgentRecord leased = new AgentRecord(
-                    own.cluster(),
-                    own.node(),
-                    own.accepted(),
-                    own.assignment(),
-                    own.fenced(),
+                    current.cluster(),
+                    current.node(),
+                    current.accepted(),
+                    current.assignment(),
+                    current.fenced(),
                     Optional.of(1L),
-                    own.last());
+                    current.last());
             PrimaryLease lease = new PrimaryLease(
-                    new BootClock(), Files.createDirectory(folder.resolve("lease")), a.data(), "this one");
-            PostgresWork work = new PostgresWork(a.part(PostgresEngine.class), lease);
-            AgentOrder order = a.order(1, 3, new OrderAction.Synchronise(Synchronous.NONE));
+                    new BootClock(), Files.createDirectory(directory.resolve("lease")), a.data(), "this one");
+            PostgresCommandHandler handler = new PostgresCommandHandler(a.bean(PostgresEngine.class), lease);
+            AgentCommand command = a.command(1, 3, new CommandAction.Synchronize(SyncQuorum.NONE));
 
-            assertThatThrownBy(() -> work.carryOut(order, leased)).hasMessageContaining("none runs");
+            assertThatThrownBy(() -> handler.execute(command, leased)).hasMessageContaining("without a valid lease");
             assertThat(a.sql("SHOW synchronous_standby_names")).isEqualTo(before);
 
-            lease.take("this one", lease.uptime().plus(LONG));
-            work.carryOut(order, leased);
+            lease.acquire("this one", lease.uptime().plus(LONG));
+            handler.execute(command, leased);
             assertThat(a.sql("SHOW synchronous_standby_names")).isEmpty();
             lease.release();
         }
@@ -203,20 +203,20 @@ class LeaseOnPostgresIT {
     }
 
     @Test
-    void theLossIsCountedToTheTransactionWhenTheFormerPrimaryFollows() throws Exception {
+    void countsLostTransactionsWhenFormerPrimaryRejoins() throws Exception {
         try (AgentUnderTest a = agent("db-1");
                 AgentUnderTest b = agent("db-2")) {
-            a.obey(1, 1, new OrderAction.Create());
-            a.obey(1, 2, lease(a, LONG));
+            a.execute(1, 1, new CommandAction.Create());
+            a.execute(1, 2, lease(a, LONG));
             a.sql("CREATE TABLE orders (id int PRIMARY KEY, filler text)");
-            b.obey(1, 2, a.followed());
+            b.execute(1, 2, a.followAction());
             a.sql("INSERT INTO orders VALUES (0, '')");
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> b.sql("SELECT count(*) FROM orders").equals("1"));
-            b.obey(2, 3, new OrderAction.Detach());
-            OrderAnswer unleased = b.api().order(b.order(2, 4, new OrderAction.Release()));
-            assertThat(unleased.outcome()).isEqualTo(OrderOutcome.FAILED);
+            b.execute(2, 3, new CommandAction.Detach());
+            CommandResponse unleased = b.api().execute(b.command(2, 4, new CommandAction.Release()));
+            assertThat(unleased.outcome()).isEqualTo(CommandOutcome.FAILED);
             int lost = 0;
             a.sql("ALTER TABLE orders ALTER filler SET STORAGE EXTERNAL");
             lost++;
@@ -231,21 +231,22 @@ class LeaseOnPostgresIT {
             String end = a.sql("SELECT pg_current_wal_flush_lsn()");
             a.signal("KILL");
 
-            b.obey(2, 4, lease(b, LONG));
-            b.obey(2, 4, new OrderAction.Promote(Synchronous.NONE));
+            b.execute(2, 4, lease(b, LONG));
+            b.execute(2, 4, new CommandAction.Promote(SyncQuorum.NONE));
             b.sql("INSERT INTO orders VALUES (100, '')");
-            OrderAnswer followed = a.obey(2, 5, b.followed());
+            CommandResponse followed = a.execute(2, 5, b.followAction());
 
             AgentReport report = followed.report().orElseThrow();
             assertThat(report.role()).contains(PostgresRole.STANDBY);
-            assertThat(report.exposure().lease()).isEmpty();
-            assertThat(report.exposure().diverged()).singleElement().satisfies(tail -> {
-                assertThat(tail.epoch()).isEqualTo(2);
-                DivergedTail.Extent extent = tail.extent().orElseThrow();
-                assertThat(extent.transactions()).isBetween(23L, 26L); // The server commits a few of its own.
+            assertThat(report.exposure().leaseRemaining()).isEmpty();
+            assertThat(report.exposure().divergedWal()).singleElement().satisfies(wal -> {
+                assertThat(wal.epoch()).isEqualTo(2);
+                DivergedWal.Extent extent = wal.extent().orElseThrow();
+                assertThat(extent.transactions()).isBetween(23L, 26L); // The server adds a few commits.
                 assertThat(extent.end()).hasToString(end);
                 assertThat(extent.from()).isEqualTo(b.report().forkedAt().orElseThrow());
-                assertThat(Path.of(tail.kept().orElseThrow(), "PG_VERSION")).exists();
+                assertThat(Path.of(wal.retainedDirectory().orElseThrow(), "PG_VERSION"))
+                        .exists();
             });
             assertThat(lost).isEqualTo(23);
             assertThat(a.sql("SELECT count(*) FROM orders")).isEqualTo("2");

@@ -3,9 +3,9 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.postgres.ProcessesOfServer;
-import dev.holdfast.api.agent.OrderAction;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.agent.postgres.PostgresProcessLister;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,48 +28,48 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Agents that are root, and servers that run as somebody else: as Debian has them, and in containers. */
+/** Tests agents that run as root with servers that run as another user, as on Debian and in containers. */
 @Tag("system")
 class OtherUserOnPostgresIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String RUN_AS = "holdfast.agent.postgres.run-as";
 
-    /** Debian's packages make it. */
+    /** Created by the Debian packages. */
     private static final String USER = "postgres";
 
-    /** In a container root has these, and not the one to look into other users' processes. */
-    private static final String RIGHTS = "-all,+chown,+dac_override,+fowner,+kill,+setgid,+setuid";
+    /** The capabilities of root in a container, which exclude inspecting other users' processes. */
+    private static final String CAPABILITIES = "-all,+chown,+dac_override,+fowner,+kill,+setgid,+setuid";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private Path programs;
+    private Path binDir;
 
     @BeforeEach
     void prepare() throws IOException {
-        programs = PostgresForAgents.installedOrSkip();
-        PostgresForAgents.requireRoot();
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        binDir = TestPostgresBinaries.installedOrSkip();
+        TestPostgresBinaries.requireRoot();
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     @ParameterizedTest
     @MethodSource("dev.holdfast.agent.FailoverOnPostgresIT#programs")
-    void whatIsMadeClonedAndRewoundIsTheUsersThatIsSetOrThatOwnsTheFolder(Path each) throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, each).with(RUN_AS, USER);
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, each)) {
-            Files.setOwner(a.folder, users().lookupPrincipalByName("nobody"));
-            Files.setOwner(b.folder, users().lookupPrincipalByName(USER));
+    void dataBelongsToConfiguredUserOrDirectoryOwner(Path binDirUnderTest) throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDirUnderTest).with(RUN_AS, USER);
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDirUnderTest)) {
+            Files.setOwner(a.directory, users().lookupPrincipalByName("nobody"));
+            Files.setOwner(b.directory, users().lookupPrincipalByName(USER));
             a.start();
             b.start();
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            b.obey(2, 2, new OrderAction.Detach());
-            b.obey(2, 3, new OrderAction.Promote(Synchronous.NONE));
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            b.execute(2, 2, new CommandAction.Detach());
+            b.execute(2, 3, new CommandAction.Promote(SyncQuorum.NONE));
             a.sql("CREATE TABLE orders (id int)");
 
-            assertThat(a.obey(2, 4, b.followed()).keptDirectory()).isPresent();
+            assertThat(a.execute(2, 4, b.followAction()).retainedDirectory()).isPresent();
 
             for (AgentUnderTest agent : List.of(a, b)) {
                 assertThat(Files.getOwner(agent.data())).hasToString(USER);
@@ -79,14 +79,14 @@ class OtherUserOnPostgresIT {
         }
     }
 
-    /** Such as the one that Debian makes for every server, and lets the group ssl-cert read. */
+    /** Debian creates such a key for every server, readable by the group ssl-cert. */
     @Test
-    void aClusterOfDebiansStartsWithAKeyThatOnlyAGroupOfItsUserMayRead() throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs)) {
-            Path configuration = makeDebiansCluster(a);
+    void startsDebianClusterWithGroupReadableKey() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir)) {
+            Path configuration = createDebianCluster(a);
             Path settings = configuration.resolve("postgresql.conf");
-            Path certificate = folder.resolve("certificate");
-            Path key = folder.resolve("key");
+            Path certificate = directory.resolve("certificate");
+            Path key = directory.resolve("key");
             run("openssl req -x509 -nodes -subj /CN=db-1 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -out "
                     + certificate + " -keyout " + key);
             Files.setAttribute(key, "posix:group", users().lookupPrincipalByGroupName("ssl-cert"));
@@ -98,10 +98,10 @@ class OtherUserOnPostgresIT {
             a.with("holdfast.agent.postgres.configuration-directory", configuration.toString())
                     .start();
 
-            a.obey(1, 1, new OrderAction.Resume());
+            a.execute(1, 1, new CommandAction.Resume());
 
             assertThat(a.sql("SHOW ssl")).isEqualTo("on");
-            // Debian's programs read it for whoever looks for the server.
+            // Debian's tools read this file for any user who looks up the server.
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(settings)))
                     .isEqualTo("rw-r--r--");
             assertThat(Files.getOwner(settings)).hasToString(USER);
@@ -109,24 +109,24 @@ class OtherUserOnPostgresIT {
     }
 
     @Test
-    void inAContainerRootFindsTheServerOfAnotherUserAndWhatHasOutlivedIt() throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs)
+    void findsOtherUsersServerAndOrphansInContainer() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir)
                         .with(RUN_AS, USER)
                         .start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs)
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir)
                         .with(RUN_AS, USER)
                         .start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, new OrderAction.Create());
-            assertThat(ProcessesOfServer.in(a.data())).contains(a.postmaster());
-            awaitAllSeen(a);
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, new CommandAction.Create());
+            assertThat(PostgresProcessLister.list(a.data())).contains(a.postmaster());
+            awaitAllVisibleInContainer(a);
 
-            endLease(a);
+            expireLease(a);
 
-            assertThat(ProcessesOfServer.in(a.data())).isEmpty();
+            assertThat(PostgresProcessLister.list(a.data())).isEmpty();
             assertThat(b.sql("SELECT 'serves'")).isEqualTo("serves");
 
-            a.obey(1, 2, new OrderAction.Resume());
+            a.execute(1, 2, new CommandAction.Resume());
             try (Connection connection = a.connect();
                     Statement statement = connection.createStatement();
                     ResultSet session = statement.executeQuery("SELECT pg_backend_pid()")) {
@@ -135,45 +135,47 @@ class OtherUserOnPostgresIT {
                 AgentUnderTest.signal("STOP", Long.toString(frozen));
                 a.signal("KILL");
                 Awaitility.await()
-                        .atMost(PATIENCE)
-                        .until(() -> ProcessesOfServer.in(a.data()).equals(List.of(frozen)));
-                awaitAllSeen(a);
+                        .atMost(TIMEOUT)
+                        .until(() -> PostgresProcessLister.list(a.data()).equals(List.of(frozen)));
+                awaitAllVisibleInContainer(a);
 
-                endLease(a);
+                expireLease(a);
 
-                assertThat(ProcessesOfServer.in(a.data())).isEmpty();
+                assertThat(PostgresProcessLister.list(a.data())).isEmpty();
             }
         }
     }
 
-    /** Its processes come and go. */
-    private static void awaitAllSeen(AgentUnderTest agent) {
-        String look = Path.of(System.getProperty("java.home"), "bin", "java") + " -cp "
-                + System.getProperty("java.class.path") + " " + ProcessesOfServer.class.getName() + " " + agent.data();
+    /** Polls, because the server's processes change. */
+    private static void awaitAllVisibleInContainer(AgentUnderTest agent) {
+        String listCommand = Path.of(System.getProperty("java.home"), "bin", "java") + " -cp "
+                + System.getProperty("java.class.path") + " " + PostgresProcessLister.class.getName() + " "
+                + agent.data();
         Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> runInContainer(look)
-                        .equals(ProcessesOfServer.in(agent.data()).toString()));
+                .atMost(TIMEOUT)
+                .until(() -> runInContainer(listCommand)
+                        .equals(PostgresProcessLister.list(agent.data()).toString()));
     }
 
-    /** Returns when the lease's watchdog has nothing left to end. */
-    private void endLease(AgentUnderTest agent) throws Exception {
-        Path lease = Files.writeString(folder.resolve("lease"), "boot 0\n");
+    /** Runs the watchdog with an expired lease, and returns when it has killed all server processes. */
+    private void expireLease(AgentUnderTest agent) throws Exception {
+        Path lease = Files.writeString(directory.resolve("lease"), "boot 0\n");
         Path watchdog = Path.of(Objects.requireNonNull(PrimaryLease.class.getResource("lease-watchdog.sh"))
                 .toURI());
         runInContainer("sh " + watchdog + " " + lease + " " + agent.data());
     }
 
-    /** Returns where its configuration is. */
-    private Path makeDebiansCluster(AgentUnderTest agent) throws Exception {
-        String version = programs.getName(programs.getNameCount() - 2).toString();
-        Path password = Files.writeString(folder.resolve("password"), AgentUnderTest.PASSWORD);
+    /** Creates the cluster and returns its configuration directory. */
+    private Path createDebianCluster(AgentUnderTest agent) throws Exception {
+        String version = binDir.getName(binDir.getNameCount() - 2).toString();
+        Path password = Files.writeString(directory.resolve("password"), AgentUnderTest.PASSWORD);
         run(
-                "pg_createcluster --datadir " + agent.data() + " --port " + agent.port + " --socketdir " + folder
-                        + " --logfile " + folder.resolve("log") + " --locale C --no-status " + version + " main -- -U "
+                "pg_createcluster --datadir " + agent.data() + " --port " + agent.port + " --socketdir " + directory
+                        + " --logfile " + directory.resolve("log") + " --locale C --no-status " + version
+                        + " main -- -U "
                         + AgentUnderTest.USER + " --pwfile " + password,
-                Map.of("PG_CLUSTER_CONF_ROOT", folder.toString()));
-        return folder.resolve(version).resolve("main");
+                Map.of("PG_CLUSTER_CONF_ROOT", directory.toString()));
+        return directory.resolve(version).resolve("main");
     }
 
     private static UserPrincipalLookupService users() {
@@ -181,14 +183,18 @@ class OtherUserOnPostgresIT {
     }
 
     private static String runInContainer(String command) throws IOException, InterruptedException {
-        return run("setpriv --bounding-set=" + RIGHTS + " " + command);
+        return run("setpriv --bounding-set=" + CAPABILITIES + " " + command);
     }
 
     private static String run(String command) throws IOException, InterruptedException {
         return run(command, Map.of());
     }
 
-    /** @param command without any word that has spaces */
+    /**
+     * Runs a command and returns its output.
+     *
+     * @param command split at spaces, so no argument may contain one
+     */
     private static String run(String command, Map<String, String> environment)
             throws IOException, InterruptedException {
         ProcessBuilder builder =

@@ -2,12 +2,12 @@ package dev.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agent.order.KilledMidway;
+import dev.holdfast.agent.command.InterruptedCommand;
 import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.OrderAction;
-import dev.holdfast.api.agent.OrderOutcome;
-import dev.holdfast.model.replication.OrderNumber;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,69 +17,71 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restarts and clones by an operator's word, on real servers. */
+/** Tests restarts and clones that an operator requests, on real servers. */
 @Tag("system")
 class RestartOnPostgresIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void aServerIsRestartedOnceForEachIdInTheRoleItHas() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs)
+    void restartsOncePerIdAndKeepsRole() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir)
                         .with("holdfast.agent.postgres.stop-timeout", "2s")
                         .start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            Synchronous byB = new Synchronous(1, Set.of(b.node));
-            a.obey(1, 2, new OrderAction.Synchronise(byB));
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            SyncQuorum quorum = new SyncQuorum(1, Set.of(b.node));
+            a.execute(1, 2, new CommandAction.Synchronize(quorum));
             a.sql("CREATE TABLE orders (id int PRIMARY KEY)");
 
             long standby = b.postmaster();
-            b.obey(1, 3, new OrderAction.Restart("one"));
+            b.execute(1, 3, new CommandAction.Restart("one"));
             long restarted = b.postmaster();
             assertThat(restarted).isNotEqualTo(standby);
-            assertThat(b.report().restartedFor()).contains("one");
-            assertThat(b.obey(1, 4, new OrderAction.Restart("one")).detail()).isEqualTo("holds already");
+            assertThat(b.report().lastRestartId()).contains("one");
+            assertThat(b.execute(1, 4, new CommandAction.Restart("one")).detail())
+                    .isEqualTo("already satisfied");
             b.stopAgent();
             b.start();
-            assertThat(b.obey(1, 5, new OrderAction.Restart("one")).detail()).isEqualTo("holds already");
+            assertThat(b.execute(1, 5, new CommandAction.Restart("one")).detail())
+                    .isEqualTo("already satisfied");
             assertThat(b.postmaster()).isEqualTo(restarted);
             b.awaitProbe("/replica", 200);
 
             long primary = a.postmaster();
             AgentReport report =
-                    a.obey(1, 6, new OrderAction.Restart("two")).report().orElseThrow();
+                    a.execute(1, 6, new CommandAction.Restart("two")).report().orElseThrow();
             assertThat(a.postmaster()).isNotEqualTo(primary);
-            assertThat(report.restartedFor()).contains("two");
-            assertThat(report.sender().orElseThrow().inForce()).isEqualTo(byB);
+            assertThat(report.lastRestartId()).contains("two");
+            assertThat(report.sender().orElseThrow().effective()).isEqualTo(quorum);
             a.awaitProbe("/primary", 200);
             a.sql("INSERT INTO orders VALUES (1)");
 
-            // A frozen server answers nothing, and can be restarted all the same.
+            // A frozen server does not respond, but can still be restarted.
             b.signal("STOP");
-            b.obey(1, 7, new OrderAction.Restart("three"));
+            b.execute(1, 7, new CommandAction.Restart("three"));
             b.awaitProbe("/replica", 200);
-            assertThat(b.report().restartedFor()).contains("three");
+            assertThat(b.report().lastRestartId()).contains("three");
         }
     }
 
     @Test
-    void anAgentThatWasKilledMidwayMakesNoPrimaryByItselfAndRestartsItWhenTheOrderIsRepeated() throws Exception {
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, PostgresForAgents.programs()).start()) {
-            a.obey(1, 1, new OrderAction.Create());
+    void interruptedRestartResumesOnlyWhenCommandIsRepeated() throws Exception {
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, TestPostgresBinaries.binDir()).start()) {
+            a.execute(1, 1, new CommandAction.Create());
             long before = a.postmaster();
             a.stopAgent();
-            KilledMidway.accept(a.folder.resolve("agent"), a.order(1, 2, new OrderAction.Restart("one")));
+            InterruptedCommand.persist(a.directory.resolve("agent"), a.command(1, 2, new CommandAction.Restart("one")));
             a.start();
-            assertThat(a.report().lastOrder().orElseThrow().outcome()).isEqualTo(OrderOutcome.FAILED);
+            assertThat(a.report().lastCommand().orElseThrow().outcome()).isEqualTo(CommandOutcome.FAILED);
             assertThat(a.postmaster()).isEqualTo(before);
 
-            a.obey(1, 3, new OrderAction.Restart("one"));
+            a.execute(1, 3, new CommandAction.Restart("one"));
 
             assertThat(a.postmaster()).isNotEqualTo(before);
             a.awaitProbe("/primary", 200);
@@ -87,19 +89,20 @@ class RestartOnPostgresIT {
     }
 
     @Test
-    void aNodeIsClonedAgainInTheSameEpochWhenItWasAskedForSince() throws Exception {
-        Path programs = PostgresForAgents.programs();
-        try (AgentUnderTest a = new AgentUnderTest("db-1", folder, programs).start();
-                AgentUnderTest b = new AgentUnderTest("db-2", folder, programs).start()) {
-            a.obey(1, 1, new OrderAction.Create());
-            b.obey(1, 1, a.followed());
-            OrderAction clone = new OrderAction.Reinitialise(a.node, a.address(), Optional.of(new OrderNumber(1, 5)));
+    void clonesAgainInSameEpochOnNewerRequest() throws Exception {
+        Path binDir = TestPostgresBinaries.binDir();
+        try (AgentUnderTest a = new AgentUnderTest("db-1", directory, binDir).start();
+                AgentUnderTest b = new AgentUnderTest("db-2", directory, binDir).start()) {
+            a.execute(1, 1, new CommandAction.Create());
+            b.execute(1, 1, a.followAction());
+            CommandAction clone =
+                    new CommandAction.Reinitialize(a.node, a.address(), Optional.of(new FencingToken(1, 5)));
 
-            assertThat(b.obey(1, 6, clone).detail()).startsWith("cloned");
-            assertThat(b.report().clonedBy()).contains(new OrderNumber(1, 6));
-            assertThat(b.obey(1, 7, clone).detail()).isEqualTo("holds already");
+            assertThat(b.execute(1, 6, clone).detail()).startsWith("cloned");
+            assertThat(b.report().clonedBy()).contains(new FencingToken(1, 6));
+            assertThat(b.execute(1, 7, clone).detail()).isEqualTo("already satisfied");
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> b.report().upstream().filter(a.node::equals).isPresent());
         }
     }

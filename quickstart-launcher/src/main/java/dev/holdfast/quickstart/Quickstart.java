@@ -3,7 +3,7 @@ package dev.holdfast.quickstart;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.port.PortCheck;
 import dev.holdfast.quickstart.port.Ports;
-import dev.holdfast.quickstart.process.Leftovers;
+import dev.holdfast.quickstart.process.OrphanedProcesses;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
@@ -26,18 +26,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The launcher. Exit codes: 0 after an orderly stop, by Ctrl-C or SIGTERM too; 1 when something could not be started; 2
- * when the arguments are wrong.
+ * The quickstart launcher. Exits with 0 after a clean stop, including Ctrl-C and SIGTERM, with 1 if startup fails, and
+ * with 2 for invalid arguments.
  */
 @Command(name = "./quickstart")
 public final class Quickstart {
 
-    /** Where the repository is; set by the script that starts the launcher. */
+    /** The root of the repository, set by the script that starts the launcher. */
     private static final String HOME_PROPERTY = "holdfast.home";
 
-    private static final int FAILED = 1;
+    private static final int EXIT_FAILURE = 1;
 
-    private static final int WRONG_ARGUMENTS = 2;
+    private static final int EXIT_USAGE = 2;
 
     private static final int SECRET_BYTES = 32;
 
@@ -70,17 +70,17 @@ public final class Quickstart {
             quickstart.exitCode.set(result);
             System.exit(result);
         }
-        new CountDownLatch(1).await(); // Until a signal ends the process.
+        new CountDownLatch(1).await(); // Blocks until a signal ends the process.
     }
 
-    /** The text of {@code --help}; the script shows the same file. */
+    /** Returns the text of {@code --help}. The script prints the same file. */
     static String usage() throws IOException {
         try (InputStream text = Objects.requireNonNull(Quickstart.class.getResourceAsStream("usage.txt"))) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    /** Returns the exit code, or -1 when all runs and goes on running. */
+    /** Returns the exit code, or -1 if everything has started and keeps running. */
     private int start(String[] arguments) throws InterruptedException {
         Ports ports;
         Layout layout;
@@ -90,7 +90,7 @@ public final class Quickstart {
             layout = new Layout(regions == null ? 1 : regions, !noDatabase, regions == null);
         } catch (ParameterException | IllegalArgumentException e) {
             System.err.println("quickstart: " + e.getMessage() + " (see ./quickstart --help)");
-            return WRONG_ARGUMENTS;
+            return EXIT_USAGE;
         }
         try {
             if (help) {
@@ -100,31 +100,31 @@ public final class Quickstart {
             return start(ports, layout);
         } catch (IOException | SQLException | ProcessFailedException e) {
             System.err.println("quickstart: " + describe(e));
-            return FAILED;
+            return EXIT_FAILURE;
         } catch (RuntimeException e) {
-            System.err.println("quickstart: this is a fault of the quickstart itself");
+            System.err.println("quickstart: internal error");
             e.printStackTrace();
-            return FAILED;
+            return EXIT_FAILURE;
         }
     }
 
     private int start(Ports ports, Layout layout)
             throws IOException, InterruptedException, SQLException, ProcessFailedException {
         Path home = Path.of(Objects.requireNonNull(
-                System.getProperty(HOME_PROPERTY), "start the quickstart by the script ./quickstart"));
-        Progress progress = new Progress(System.err, System::nanoTime);
+                System.getProperty(HOME_PROPERTY), "start the quickstart with the ./quickstart script"));
+        ProgressPrinter progress = new ProgressPrinter(System.err, System::nanoTime);
         String defaultDirectory = layout.compact() ? ".holdfast" : ".holdfast-regions-" + layout.regions();
         DataDirectory data =
                 DataDirectory.open(Objects.requireNonNullElseGet(dataDirectory, () -> home.resolve(defaultDirectory)));
-        Leftovers.stop(data, progress::say);
+        OrphanedProcesses.stop(data, progress::print);
         Optional<String> busy = PortCheck.findBusy(ports);
         if (busy.isPresent()) {
             System.err.println(busy.get());
-            return FAILED;
+            return EXIT_FAILURE;
         }
         requireBuilt(home);
         data.requireTopology(layout.command());
-        Suite suite = new Suite(
+        QuickstartStack quickstartStack = new QuickstartStack(
                 home,
                 data,
                 ports,
@@ -133,36 +133,36 @@ public final class Quickstart {
                 () -> UUID.randomUUID().toString(),
                 System::nanoTime,
                 progress);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(suite, progress), "stop"));
-        suite.start(!noCaches);
-        System.out.println(suite.readyLine());
-        System.out.println(suite.thingsToTry());
-        suite.prepareNextStart();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(quickstartStack, progress), "stop"));
+        quickstartStack.start(!noCaches);
+        System.out.println(quickstartStack.readyLine());
+        System.out.println(quickstartStack.examples());
+        quickstartStack.prepareNextStart();
         return -1;
     }
 
     private static void requireBuilt(Path home) throws ProcessFailedException {
-        for (Path jar : Suite.jars(home)) {
+        for (Path jar : QuickstartStack.jars(home)) {
             if (!Files.exists(jar)) {
-                throw new ProcessFailedException(jar + " is missing; start without --no-build to have it built");
+                throw new ProcessFailedException(jar + " is missing; start without --no-build to build it");
             }
         }
     }
 
-    private void stop(Suite suite, Progress progress) {
-        // Taken before the stop makes a start that is still under way fail.
+    private void stop(QuickstartStack quickstartStack, ProgressPrinter progress) {
+        // Read first, because stopping makes a startup that is still in progress fail.
         int result = exitCode.get();
         try {
-            suite.stop();
-            progress.say("stopped");
+            quickstartStack.stop();
+            progress.print("stopped");
         } catch (IOException e) {
-            progress.say("could not stop everything: " + describe(e));
-            result = Math.max(result, FAILED);
+            progress.print("could not stop everything: " + describe(e));
+            result = Math.max(result, EXIT_FAILURE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         System.out.flush();
-        // A stop that was asked for is a success, where the JVM would report the signal.
+        // A requested stop is a success, but the JVM would exit with the signal's code.
         Runtime.getRuntime().halt(result);
     }
 

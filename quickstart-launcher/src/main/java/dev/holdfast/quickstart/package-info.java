@@ -1,4 +1,4 @@
-/** Holdfast on one machine, for trying it out. */
+/** Runs Holdfast on one machine for evaluation. */
 @NullMarked
 package dev.holdfast.quickstart;
 

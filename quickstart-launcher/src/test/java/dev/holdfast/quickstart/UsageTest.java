@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class UsageTest {
 
     @Test
-    void explainsEveryOption() throws IOException {
+    void documentsEveryOption() throws IOException {
         for (OptionSpec option :
                 new CommandLine(new Quickstart()).getCommandSpec().options()) {
             assertThat(Quickstart.usage()).contains(option.longestName());

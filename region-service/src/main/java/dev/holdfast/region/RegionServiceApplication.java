@@ -3,7 +3,7 @@ package dev.holdfast.region;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** Starts the region-service. */
+/** Entry point of region-service. */
 @SpringBootApplication
 public class RegionServiceApplication {
 

@@ -1,4 +1,4 @@
-/** The region-service. */
+/** The region-service: topology, journal, deployments and evacuations. */
 @NullMarked
 package dev.holdfast.region;
 

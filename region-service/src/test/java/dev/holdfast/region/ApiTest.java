@@ -14,15 +14,15 @@ import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.routing.SafetyRule;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.util.Optional;
 import java.util.Set;
@@ -36,10 +36,10 @@ import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
-/** A test of the API: an empty topology, and short ways to call it. */
+/** Base class for API tests. Provides an empty topology and request helpers. */
 @SpringBootTest
 @AutoConfigureMockMvc
-@OnMemoryStore
+@WithInMemoryStore
 public abstract class ApiTest {
 
     protected static final String EU = """
@@ -54,7 +54,7 @@ public abstract class ApiTest {
               ]
             }""";
 
-    /** Its primary is {@code pg-1} once it has been {@linkplain #appoint appointed}. */
+    /** Its primary is {@code pg-1} after it has been {@linkplain #bootstrapPrimary bootstrapped}. */
     protected static final String ORDERS = """
             {
               "postgresql": {"listeners": {"readWrite": 5000}},
@@ -72,9 +72,9 @@ public abstract class ApiTest {
     protected MockMvcTester mvc;
 
     @BeforeEach
-    void empty() {
+    void clearTopology() {
         store.change(change -> {
-            change.record(JournalEntry.of(EventType.CLUSTER_DELETED, "test", "begins empty"));
+            change.record(JournalEntry.of(EventType.CLUSTER_DELETED, "test", "test reset"));
             change.clusters().stream().map(Cluster::id).forEach(change::delete);
             change.workloads().instances().stream().map(Instance::node).forEach(change.workloads()::deleteInstance);
             change.workloads().hosts().stream().map(Host::id).forEach(change.workloads()::delete);
@@ -98,7 +98,7 @@ public abstract class ApiTest {
                 .content(json.getBytes(UTF_8));
     }
 
-    protected MockMvcTester.MockMvcRequestBuilder yaml(String path, String yaml) {
+    protected MockMvcTester.MockMvcRequestBuilder putYaml(String path, String yaml) {
         return call(HttpMethod.PUT, path)
                 .contentType(MediaType.APPLICATION_YAML)
                 .content(yaml.getBytes(UTF_8));
@@ -116,36 +116,36 @@ public abstract class ApiTest {
 
     /** Declares the region eu and the cluster shop with two nodes. */
     protected void declareShop() {
-        done(put("/api/v1/regions/eu", EU));
-        done(put("/api/v1/clusters/shop", SHOP));
+        expectSuccess(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/clusters/shop", SHOP));
     }
 
     /** Declares the cluster orders in the region eu, with a primary and two standbys. */
     protected void declareOrders() {
-        done(put("/api/v1/clusters/orders", ORDERS));
-        appoint(store);
+        expectSuccess(put("/api/v1/clusters/orders", ORDERS));
+        bootstrapPrimary(store);
     }
 
     /** Makes {@code pg-1} the primary of the cluster orders unless it has one. */
-    static void appoint(ClusterStateStore store) {
+    static void bootstrapPrimary(ClusterStateStore store) {
         ClusterId orders = new ClusterId("orders");
         store.change(change -> {
             if (change.primary(orders).isPresent()) {
                 return false;
             }
-            change.record(JournalEntry.of(EventType.PRIMARY_APPOINTED, "test", "appointed")
+            change.record(JournalEntry.of(EventType.CLUSTER_BOOTSTRAPPED, "test", "bootstrapped")
                     .about(orders));
-            Synchronous wanted = new Synchronous(1, Set.of(new NodeId("pg-2")));
+            SyncQuorum desired = new SyncQuorum(1, Set.of(new NodeId("pg-2")));
             change.put(new ClusterPrimary(
                     orders,
-                    PrimaryRecord.initial(new NodeId("pg-1"), 1, wanted, change.now()),
+                    PrimaryRecord.initial(new NodeId("pg-1"), 1, desired, change.now()),
                     Optional.empty(),
                     Revision.NONE));
             return true;
         });
     }
 
-    protected static MvcTestResult done(MockMvcTester.MockMvcRequestBuilder request) {
+    protected static MvcTestResult expectSuccess(MockMvcTester.MockMvcRequestBuilder request) {
         MvcTestResult result = request.exchange();
         if (result.getResponse().getStatus() >= 300) {
             throw new AssertionError(result.getResponse().getStatus() + " " + body(result));
@@ -153,8 +153,8 @@ public abstract class ApiTest {
         return result;
     }
 
-    /** Expects a problem with this code that names this field, and gives the answer. */
-    protected static MvcTestResult problem(
+    /** Asserts that the response is a problem with this status, code and field, and returns it. */
+    protected static MvcTestResult expectProblem(
             MockMvcTester.MockMvcRequestBuilder request, int status, String code, @Nullable String field) {
         MvcTestResult result = request.exchange();
         assertThat(result.getResponse().getStatus()).as(body(result)).isEqualTo(status);
@@ -191,8 +191,8 @@ public abstract class ApiTest {
         return store.<Optional<Node>>read(view -> view.node(new NodeId(id))).orElseThrow();
     }
 
-    /** Lets a quorum decide on the node. */
-    protected void judge(String id, HealthStatus status, long incarnation) {
+    /** Stores a quorum verdict for the node. */
+    protected void setVerdict(String id, HealthStatus status, long incarnation) {
         store.change(change -> {
             Node node = change.node(new NodeId(id)).orElseThrow();
             change.record(JournalEntry.of(EventType.NODE_BECAME_HEALTHY, "test", "judged")
@@ -203,13 +203,13 @@ public abstract class ApiTest {
         });
     }
 
-    /** Marks the node as one that has joined. */
-    protected void synchronise(String id, long incarnation) {
+    /** Marks the node as synchronized. */
+    protected void markSynchronized(String id, long incarnation) {
         store.change(change -> {
             Node node = change.node(new NodeId(id)).orElseThrow();
-            change.record(JournalEntry.of(EventType.NODE_SYNCHRONISED, "test", "joined")
+            change.record(JournalEntry.of(EventType.NODE_SYNCHRONIZED, "test", "joined")
                     .about(node.cluster(), node.id()));
-            return change.put(node.withSynchronisedIn(Optional.of(incarnation)));
+            return change.put(node.withSynchronizedIn(Optional.of(incarnation)));
         });
     }
 }

@@ -8,13 +8,13 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.testing.HouseRules;
+import dev.holdfast.testing.ArchitectureRules;
 
 @AnalyzeClasses(packages = "dev.holdfast.region", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-    /** The two libraries only read patterns, as the observers do that use them. */
-    private static final String[] PURE = {
+    /** RE2/J and JsonPath are allowed only to parse patterns in the same way as the observers that evaluate them. */
+    private static final String[] PURE_PACKAGES = {
         "java..",
         "org.jspecify..",
         "com.google.re2j..",
@@ -26,26 +26,26 @@ class ArchitectureTest {
     };
 
     @ArchTest
-    static final ArchRule whatIsDeclaredIsJudgedWithoutAnyShell = classes()
+    static final ArchRule validationAndSafetyArePure = classes()
             .that()
             .resideInAnyPackage("dev.holdfast.region.declaration", "dev.holdfast.region.safety")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage(PURE);
+            .resideInAnyPackage(PURE_PACKAGES);
 
     @ArchTest
-    static final ArchRule synchronisationIsDecidedWithoutAnyShell = noClasses()
+    static final ArchRule synchronizationDecisionsArePure = noClasses()
             .that()
-            .haveSimpleNameStartingWith("SynchronisationDecider")
+            .haveSimpleNameStartingWith("SynchronizationDecider")
             .or()
             .haveSimpleName("JoiningNode")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
-                    "java..", "org.jspecify..", "dev.holdfast.model..", "dev.holdfast.region.synchronisation");
+                    "java..", "org.jspecify..", "dev.holdfast.model..", "dev.holdfast.region.synchronization");
 
     @ArchTest
-    static final ArchRule deploymentsAreDecidedWithoutAnyShell = classes()
+    static final ArchRule rolloutDecisionsArePure = classes()
             .that()
             .resideInAPackage("dev.holdfast.region.rollout")
             .should()
@@ -53,12 +53,12 @@ class ArchitectureTest {
             .resideInAnyPackage("java..", "org.jspecify..", "dev.holdfast.model..", "dev.holdfast.region.rollout");
 
     @ArchTest
-    static final ArchRule servicesNeverUseOneAnother = HouseRules.importsNoOtherServiceThan("region");
+    static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("region");
 
     @ArchTest
-    static final ArchRule featuresDontDependOnOneAnotherInCircles =
+    static final ArchRule featurePackagesHaveNoCycles =
             slices().matching("dev.holdfast.region.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule timeChanceAndIdsComeFromOutside = HouseRules.TIME_CHANCE_AND_IDS_COME_FROM_OUTSIDE;
+    static final ArchRule clocksRandomnessAndIdsAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 }

@@ -19,7 +19,7 @@ class OpenApiTest extends ApiTest {
     }
 
     @Test
-    void describesWhatWritesTakeAndHowTheyFail() {
+    void documentsWriteParametersAndErrors() {
         String put = "$.paths['/api/v1/clusters/{id}'].put";
         JsonNode document = HoldfastJson.yamlMapper().readTree(Path.of("..", "docs", "openapi.yaml"));
 
@@ -37,7 +37,7 @@ class OpenApiTest extends ApiTest {
                         String.class))
                 .isEqualTo("#/components/schemas/Problem");
         assertThat(api.read(put + ".requestBody.content['application/yaml'].example", String.class))
-                .contains("synchronisation:");
+                .contains("synchronization:");
         assertThat(api.read("$.paths['/api/v1/journal/stream'].get.summary", String.class))
                 .isNotBlank();
 

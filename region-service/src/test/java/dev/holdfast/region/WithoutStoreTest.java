@@ -16,7 +16,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
-/** The service where no store answers. */
+/** Tests the service while the store is unreachable. */
 @SpringBootTest(properties = "spring.datasource.hikari.connection-timeout=250")
 @AutoConfigureMockMvc
 @DirtiesContext
@@ -39,7 +39,7 @@ class WithoutStoreTest {
     }
 
     @Test
-    void startsLivesAndIsNotReady() {
+    void startsLiveButNotReady() {
         assertThat(mvc.get().uri("/actuator/health/liveness")).hasStatus(200);
         assertThat(mvc.get().uri("/actuator/health/readiness")).hasStatus(503);
         assertThat(mvc.get().uri("/api/v1/regions").header("Authorization", "Bearer admin-token"))

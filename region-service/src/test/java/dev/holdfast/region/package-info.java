@@ -1,4 +1,4 @@
-/** The region-service as its users see it, on the in-memory store. */
+/** API tests of region-service, on the in-memory store. */
 @NullMarked
 package dev.holdfast.region;
 

@@ -6,13 +6,13 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * A request to set a node's admin state.
+ * A request to set the admin state of a node.
  *
- * @param reason for the journal
+ * @param reason recorded in the journal
  */
 public record AdminStateRequest(@NotNull AdminState adminState, Optional<@Size(max = 500) String> reason) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public AdminStateRequest {
         reason = java.util.Objects.requireNonNullElse(reason, Optional.empty());
     }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An application as the API shows it.
+ * The API representation of an application.
  *
- * @param deployment the newest one; empty before the first
- * @param instances that hosts run, or are about to
- * @param pods what Kubernetes runs, or is about to; each pod is a node of the cluster
+ * @param deployment the latest deployment; empty before the first one
+ * @param instances the instances that run, or are about to run, on hosts
+ * @param pods the pod sets that run, or are about to run, on Kubernetes; each pod is a node of the cluster
  */
 public record ApplicationView(
         ClusterId id,

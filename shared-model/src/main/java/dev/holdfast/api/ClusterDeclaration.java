@@ -21,7 +21,7 @@ import dev.holdfast.model.topology.RestartHook;
 import dev.holdfast.model.topology.Retries;
 import dev.holdfast.model.topology.Route;
 import dev.holdfast.model.topology.SpareSettings;
-import dev.holdfast.model.topology.SynchronisationHook;
+import dev.holdfast.model.topology.SynchronizationHook;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -32,21 +32,22 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * A whole cluster as a user declares it. Absent members take their defaults; nodes that are not listed are removed.
+ * The desired state of a cluster. Omitted fields take their defaults. Nodes that are not listed are removed.
  *
- * @param id may be left out; when given, it is the id in the path
- * @param routes default: none, the cluster is checked but not reachable through the gateways
- * @param protocol of the nodes; default {@link NodeProtocol#HTTP1}
- * @param check default: HTTP; in a PostgreSQL cluster {@link HealthCheck#POSTGRESQL}
+ * @param id optional; if present, it must match the ID in the path
+ * @param routes default: none, so the cluster is health-checked but not reachable through the gateways
+ * @param protocol the protocol of the nodes; default {@link NodeProtocol#HTTP1}
+ * @param check default: HTTP, or {@link HealthCheck#POSTGRESQL} in a PostgreSQL cluster
  * @param drainTimeout default 30 s
- * @param postgresql makes the nodes PostgreSQL servers that Holdfast runs; the redundancy is then {@code ACTIVE_PASSIVE}
- * @param publish where else the primary and the standbys of an active-passive cluster are published; default: nowhere
- * @param webhook makes the cluster one of any other service whose active node is replaced over HTTP; the redundancy is then
- *     {@code ACTIVE_PASSIVE}. In an N+1 cluster it has spares activated over HTTP before they take traffic
- * @param spares when the spares of an N+1 cluster take traffic; the redundancy is then {@code N_PLUS_ONE}
- * @param cache has gateways keep the answers that allow it; default: they keep none
- * @param mirror has gateways send copies of requests to another cluster; default: they send none
- * @param tls by what gateways know nodes that speak HTTPS; default {@link NodeTls#DEFAULT}
+ * @param postgresql declares the nodes as PostgreSQL servers managed by Holdfast; implies {@code ACTIVE_PASSIVE}
+ * @param publish additional targets to which the primary and standbys of an active-passive cluster are published;
+ *     default: none
+ * @param webhook declares a generic service that fails over through HTTP webhooks; implies {@code ACTIVE_PASSIVE}. In
+ *     an N+1 cluster, the webhooks activate spares before they receive traffic
+ * @param spares when spares receive traffic; implies {@code N_PLUS_ONE}
+ * @param cache enables gateway caching of cacheable responses; default: disabled
+ * @param mirror enables mirroring of requests to another cluster; default: disabled
+ * @param tls how gateways verify HTTPS nodes; default {@link NodeTls#DEFAULT}
  */
 public record ClusterDeclaration(
         Optional<ClusterId> id,
@@ -59,7 +60,7 @@ public record ClusterDeclaration(
         @Valid Ejection ejection,
         @Valid Limits limits,
         @DurationMin(millis = 0) @DurationMax(hours = 24) Duration drainTimeout,
-        Optional<@Valid SynchronisationHook> synchronisation,
+        Optional<@Valid SynchronizationHook> synchronization,
         Optional<@Valid RestartHook> restart,
         Optional<@Valid PostgresSettings> postgresql,
         Optional<@Valid Publication> publish,
@@ -70,7 +71,7 @@ public record ClusterDeclaration(
         Optional<@Valid NodeTls> tls,
         @Size(max = 5000) List<@NotNull @Valid NodeDeclaration> nodes) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public ClusterDeclaration {
         id = requireNonNullElse(id, Optional.empty());
         postgresql = requireNonNullElse(postgresql, Optional.empty());
@@ -79,27 +80,27 @@ public record ClusterDeclaration(
         cache = requireNonNullElse(cache, Optional.empty());
         mirror = requireNonNullElse(mirror, Optional.empty());
         tls = requireNonNullElse(tls, Optional.empty());
-        boolean replicated = postgresql.isPresent();
-        redundancy = requireNonNullElse(redundancy, redundancy(replicated, webhook.isPresent(), spares.isPresent()));
+        boolean isPostgres = postgresql.isPresent();
+        redundancy = requireNonNullElse(redundancy, redundancy(isPostgres, webhook.isPresent(), spares.isPresent()));
         routes = requireNonNullElse(routes, List.of());
         protocol = requireNonNullElse(protocol, NodeProtocol.HTTP1);
-        check = requireNonNullElse(check, replicated ? HealthCheck.POSTGRESQL : HealthCheck.DEFAULT);
+        check = requireNonNullElse(check, isPostgres ? HealthCheck.POSTGRESQL : HealthCheck.DEFAULT);
         balancing = requireNonNullElse(balancing, Balancing.DEFAULT);
         retries = requireNonNullElse(retries, Retries.DEFAULT);
         ejection = requireNonNullElse(ejection, Ejection.DEFAULT);
         limits = requireNonNullElse(limits, Limits.NONE);
         drainTimeout = requireNonNullElse(drainTimeout, ClusterSettings.DEFAULT_DRAIN_TIMEOUT);
-        synchronisation = requireNonNullElse(synchronisation, Optional.empty());
+        synchronization = requireNonNullElse(synchronization, Optional.empty());
         restart = requireNonNullElse(restart, Optional.empty());
         publish = requireNonNullElse(publish, Optional.empty());
         nodes = requireNonNullElse(nodes, List.of());
     }
 
-    private static Redundancy redundancy(boolean replicated, boolean hasWebhook, boolean hasSpares) {
-        if (hasSpares && !replicated) {
+    private static Redundancy redundancy(boolean isPostgres, boolean hasWebhook, boolean hasSpares) {
+        if (hasSpares && !isPostgres) {
             return Redundancy.N_PLUS_ONE;
         }
-        return replicated || hasWebhook ? Redundancy.ACTIVE_PASSIVE : Redundancy.ACTIVE_ACTIVE;
+        return isPostgres || hasWebhook ? Redundancy.ACTIVE_PASSIVE : Redundancy.ACTIVE_ACTIVE;
     }
 
     public ClusterSettings settings() {
@@ -113,7 +114,7 @@ public record ClusterDeclaration(
                 ejection,
                 limits,
                 drainTimeout,
-                synchronisation,
+                synchronization,
                 restart,
                 postgresql,
                 publish,
@@ -136,7 +137,7 @@ public record ClusterDeclaration(
                 ejection,
                 limits,
                 drainTimeout,
-                synchronisation,
+                synchronization,
                 hook,
                 postgresql,
                 publish,
@@ -148,7 +149,7 @@ public record ClusterDeclaration(
                 nodes);
     }
 
-    /** How the primary is to be replaced; empty in a cluster that has none. */
+    /** Returns the failover policy; empty if the cluster has no primary. */
     public Optional<FailoverPolicy> failover() {
         return postgresql
                 .map(PostgresSettings::failover)
@@ -156,7 +157,8 @@ public record ClusterDeclaration(
                         .map(WebhookSettings::failover));
     }
 
-    public ClusterDeclaration withDrivers(Optional<PostgresSettings> servers, Optional<WebhookSettings> services) {
+    public ClusterDeclaration withDrivers(
+            Optional<PostgresSettings> newPostgresql, Optional<WebhookSettings> newWebhook) {
         return new ClusterDeclaration(
                 id,
                 redundancy,
@@ -168,11 +170,11 @@ public record ClusterDeclaration(
                 ejection,
                 limits,
                 drainTimeout,
-                synchronisation,
+                synchronization,
                 restart,
-                servers,
+                newPostgresql,
                 publish,
-                services,
+                newWebhook,
                 spares,
                 cache,
                 mirror,
@@ -180,29 +182,29 @@ public record ClusterDeclaration(
                 nodes);
     }
 
-    /** The declaration that would declare a cluster with these settings and nodes; it shows no secret. */
+    /** Returns the declaration that corresponds to these settings and nodes, with secrets masked. */
     public static ClusterDeclaration of(ClusterId id, ClusterSettings settings, List<NodeDeclaration> nodes) {
-        ClusterSettings shown = settings.withHiddenSecrets();
+        ClusterSettings masked = settings.withMaskedSecrets();
         return new ClusterDeclaration(
                 Optional.of(id),
-                shown.redundancy(),
-                shown.routes(),
-                shown.protocol(),
-                shown.check(),
-                shown.balancing(),
-                shown.retries(),
-                shown.ejection(),
-                shown.limits(),
-                shown.drainTimeout(),
-                shown.synchronisation(),
-                shown.restart(),
-                shown.postgresql(),
-                shown.publish(),
-                shown.webhook(),
-                shown.spares(),
-                shown.cache(),
-                shown.mirror(),
-                shown.tls(),
+                masked.redundancy(),
+                masked.routes(),
+                masked.protocol(),
+                masked.check(),
+                masked.balancing(),
+                masked.retries(),
+                masked.ejection(),
+                masked.limits(),
+                masked.drainTimeout(),
+                masked.synchronization(),
+                masked.restart(),
+                masked.postgresql(),
+                masked.publish(),
+                masked.webhook(),
+                masked.spares(),
+                masked.cache(),
+                masked.mirror(),
+                masked.tls(),
                 nodes);
     }
 }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster as the API shows it.
+ * The API representation of a cluster.
  *
- * @param declaration what declares it, as a {@code PUT} would take it
- * @param nodes its nodes as they stand
- * @param primary of a PostgreSQL cluster, once its primary is known
+ * @param declaration the declaration, in the form that {@code PUT} accepts
+ * @param nodes the current state of the nodes
+ * @param primary the primary of a PostgreSQL cluster, once it is known
  */
 public record ClusterView(
         ClusterId id,

@@ -11,22 +11,22 @@ import jakarta.validation.constraints.NotNull;
 import java.util.Optional;
 
 /**
- * What is to be deployed. Either {@code release} or {@code again} is given.
+ * A request to start a deployment. Either {@code release} or {@code redeploy} must be set.
  *
  * @param release a new version
- * @param again an earlier deployment of the application, whose release is wanted back
- * @param rollout this time, instead of what the application declares
+ * @param redeploy an earlier deployment of the application whose release is deployed again
+ * @param rollout overrides the rollout plan of the application for this deployment
  */
 public record DeploymentRequest(
         @NotNull ClusterId application,
         Optional<@Valid Release> release,
-        Optional<DeploymentId> again,
+        Optional<DeploymentId> redeploy,
         Optional<@Valid RolloutPlan> rollout) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public DeploymentRequest {
         release = requireNonNullElse(release, Optional.empty());
-        again = requireNonNullElse(again, Optional.empty());
+        redeploy = requireNonNullElse(redeploy, Optional.empty());
         rollout = requireNonNullElse(rollout, Optional.empty());
     }
 }

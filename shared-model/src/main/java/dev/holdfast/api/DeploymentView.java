@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A deployment as the API shows it.
+ * The API representation of a deployment.
  *
- * @param regions how far it is in each
- * @param outcome why it stands as it does; empty while it runs undisturbed
+ * @param regions the progress in each region
+ * @param outcome the reason for the current state; empty while the deployment proceeds normally
  */
 public record DeploymentView(
         DeploymentId id,

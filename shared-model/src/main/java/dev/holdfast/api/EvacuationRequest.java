@@ -9,17 +9,17 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * How a region is to be evacuated.
+ * A request to evacuate a region.
  *
- * @param plan default {@link EvacuationPlan#DEFAULT}, as far as it doesn't say otherwise
- * @param reason for the journal
+ * @param plan omitted fields are taken from {@link EvacuationPlan#DEFAULT}
+ * @param reason recorded in the journal
  */
 public record EvacuationRequest(
         Optional<@Valid EvacuationPlan> plan,
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public EvacuationRequest {
         plan = requireNonNullElse(plan, Optional.empty());
         reason = requireNonNullElse(reason, Optional.empty());

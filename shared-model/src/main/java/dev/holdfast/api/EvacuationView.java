@@ -2,19 +2,19 @@ package dev.holdfast.api;
 
 import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.evacuation.EvacuationId;
+import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.evacuation.EvacuationPlan;
-import dev.holdfast.model.evacuation.Impact;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.RegionId;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An evacuation as the API shows it.
+ * The API representation of an evacuation.
  *
- * @param moved percent of the region's traffic that goes elsewhere now
- * @param status how it stands, what it waits for, or why it ended
- * @param impact as it was when the evacuation began
+ * @param moved the percentage of the region's traffic that is currently routed elsewhere
+ * @param status the progress, what the evacuation is waiting for, or why it ended
+ * @param impact the impact as assessed when the evacuation started
  */
 public record EvacuationView(
         EvacuationId id,
@@ -25,8 +25,8 @@ public record EvacuationView(
         boolean paused,
         String status,
         Instant since,
-        Optional<Instant> fitSince,
-        Impact impact,
+        Optional<Instant> healthySince,
+        EvacuationImpact impact,
         EvacuationPlan plan,
         String startedBy,
         Optional<String> reason,
@@ -44,7 +44,7 @@ public record EvacuationView(
                 evacuation.paused(),
                 evacuation.status(),
                 evacuation.since(),
-                evacuation.fitSince(),
+                evacuation.healthySince(),
                 evacuation.impact(),
                 evacuation.plan(),
                 evacuation.startedBy(),

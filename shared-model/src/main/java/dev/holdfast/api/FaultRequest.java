@@ -12,12 +12,12 @@ import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault that a drill needs. At least one of {@code delay} and {@code abort} is given.
+ * A request to inject a fault for a drill. At least one of {@code delay} and {@code abort} must be set.
  *
- * @param delay of each request
- * @param abort the status that requests are answered with, instead of by a node
- * @param percent of the requests; default 100
- * @param length {@code for} in the document: after which the fault ends by itself, 1 s to 24 h
+ * @param delay the delay added to each affected request
+ * @param abort the HTTP status that the gateway returns instead of forwarding the request
+ * @param percent the percentage of requests affected; default 100
+ * @param length {@code for} in JSON: the time after which the fault expires, 1 s to 24 h
  */
 public record FaultRequest(
         Optional<@DurationMin(millis = 1) @DurationMax(minutes = 1) Duration> delay,
@@ -25,7 +25,7 @@ public record FaultRequest(
         @Min(1) @Max(100) Integer percent,
         @JsonProperty("for") @Nullable Duration length) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public FaultRequest {
         delay = requireNonNullElse(delay, Optional.empty());
         abort = requireNonNullElse(abort, Optional.empty());

@@ -4,12 +4,12 @@ import dev.holdfast.model.topology.ClusterId;
 import java.util.Optional;
 
 /**
- * What one gateway does with the requests of one cluster.
+ * The load state of one cluster on one gateway.
  *
- * @param outstanding requests sent to its nodes and not yet ended, response bodies included
- * @param limit how many may be under way now; empty without a limit
- * @param overloaded whether the limit is one that was found because requests queue up
- * @param panic whether so few nodes are fit that requests are spread over all of them
+ * @param outstanding in-flight requests to the cluster's nodes, including response bodies
+ * @param limit the current concurrency limit; empty if there is none
+ * @param overloaded whether the limit is an adaptive one, applied because requests are queuing
+ * @param panic whether so few nodes are healthy that requests are balanced across all nodes
  */
 public record GatewayClusterView(
         ClusterId cluster, int outstanding, Optional<Integer> limit, boolean overloaded, boolean panic) {}

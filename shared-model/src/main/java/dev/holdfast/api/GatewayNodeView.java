@@ -8,14 +8,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What one gateway does with one node.
+ * The state of one node on one gateway.
  *
- * @param tableRevision of the routing table that this gateway routes by
- * @param inTable whether that table names the node at all
- * @param takesTraffic whether the table lets it have new requests
- * @param outstanding requests sent to it and not yet ended, response bodies included
- * @param connections that TCP listeners have led to it and that have not ended; 0 from a gateway that doesn't tell
- * @param ejectedUntil set while this gateway has ejected it on what it saw itself
+ * @param tableRevision the revision of the gateway's routing table
+ * @param inTable whether the routing table contains the node
+ * @param takesTraffic whether the routing table allows new requests to the node
+ * @param outstanding in-flight requests to the node, including response bodies
+ * @param connections open connections from TCP listeners to the node; 0 if the gateway does not report them
+ * @param ejectedUntil set while this gateway's outlier detection has ejected the node
  */
 public record GatewayNodeView(
         NodeId node,
@@ -27,11 +27,11 @@ public record GatewayNodeView(
         Optional<Instant> ejectedUntil) {
 
     public GatewayNodeView {
-        // Absent in the answer of an older gateway.
+        // Absent in responses from an older gateway.
         connections = requireNonNullElse(connections, 0);
     }
 
-    /** Nothing is led to it over TCP. */
+    /** Creates a view without TCP connections. */
     public GatewayNodeView(
             NodeId node,
             Revision tableRevision,
@@ -42,8 +42,8 @@ public record GatewayNodeView(
         this(node, tableRevision, inTable, takesTraffic, outstanding, 0, ejectedUntil);
     }
 
-    /** Whether all that was sent to it has ended. */
-    public boolean hasNothingLeft() {
+    /** Returns whether the node has no in-flight requests and no open connections. */
+    public boolean drained() {
         return outstanding == 0 && connections == 0;
     }
 }

@@ -9,38 +9,43 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one gateway has led to clusters in each region, and how far away these are.
+ * The traffic that one gateway has forwarded to each cluster and region, and its network latency to the regions.
  *
- * @param global whether it leads to regional gateways, which count the same requests again
- * @param region where it stands; empty when it wasn't told
- * @param led counts that grow until the gateway ends
- * @param distances of the regions that it has tried to reach
+ * @param global whether the gateway forwards to regional gateways, which count the same requests again
+ * @param region the gateway's region; empty if it is not configured
+ * @param forwarded cumulative counters since the gateway started
+ * @param distances measurements for the regions that the gateway has attempted to reach
  */
-public record GatewayTrafficView(boolean global, Optional<RegionId> region, List<Led> led, List<Distance> distances) {
+public record GatewayTrafficView(
+        boolean global, Optional<RegionId> region, List<Forwarded> forwarded, List<Distance> distances) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public GatewayTrafficView {
         region = requireNonNullElse(region, Optional.empty());
         distances = requireNonNullElse(distances, List.of());
     }
 
     /**
-     * @param latency of a connection; empty when there has been none lately
-     * @param lossPercent of the tries to connect
+     * Connection latency and loss from the gateway to one region.
+     *
+     * @param latency the time to connect; empty if no connection succeeded recently
+     * @param lossPercent the percentage of failed connection attempts
      */
     public record Distance(RegionId region, Optional<Duration> latency, double lossPercent) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Distance {
             latency = requireNonNullElse(latency, Optional.empty());
         }
     }
 
     /**
-     * @param region of the nodes, or of the regional gateways
-     * @param answers to requests, or owed: no answer counts as an error
-     * @param errors among them, with a status of 500 and more
-     * @param waited for all of them together
+     * Request counters for one cluster in one region.
+     *
+     * @param region the region of the nodes or of the regional gateways
+     * @param responses the number of responses; a missing response is included and counts as an error
+     * @param errors the number of responses with status 500 or higher
+     * @param totalLatency the sum of all response times
      */
-    public record Led(ClusterId cluster, RegionId region, long answers, long errors, Duration waited) {}
+    public record Forwarded(ClusterId cluster, RegionId region, long responses, long errors, Duration totalLatency) {}
 }

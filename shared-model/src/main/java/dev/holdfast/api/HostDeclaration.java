@@ -14,13 +14,13 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * A machine that runs instances of applications, as a user declares it.
+ * The desired state of a machine that runs application instances.
  *
- * @param id may be left out; when given, it is the id in the path
- * @param agent {@code host:port} where its agent answers
- * @param address at which the instances are reached; default: that of the agent
- * @param firstPort of those that instances get, as many as {@code capacity} says; default 20000
- * @param capacity how many instances it runs at most; default 10, and with 0 it gets no new ones
+ * @param id optional; if present, it must match the ID in the path
+ * @param agent {@code host:port} of the host's agent
+ * @param address the address at which instances are reachable; default: the agent's address
+ * @param firstPort the first of {@code capacity} ports that are assigned to instances; default 20000
+ * @param capacity the maximum number of instances; default 10; 0 prevents new instances
  */
 public record HostDeclaration(
         Optional<HostId> id,
@@ -31,7 +31,7 @@ public record HostDeclaration(
         @Min(1) @Max(65_535) Integer firstPort,
         @Min(0) @Max(1000) Integer capacity) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public HostDeclaration {
         id = requireNonNullElse(id, Optional.empty());
         address = requireNonNullElse(address, Optional.empty());

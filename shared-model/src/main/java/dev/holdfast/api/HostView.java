@@ -8,9 +8,9 @@ import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
 
 /**
- * A host as the API shows it.
+ * The API representation of a host.
  *
- * @param instances how many it runs, or is about to
+ * @param instances the number of instances that run, or are about to run, on the host
  */
 public record HostView(
         HostId id,

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** A journal event as the API and webhooks show it. */
+/** The representation of a journal event in the API and in webhooks. */
 public record JournalEventView(
         Revision revision,
         Instant at,

@@ -9,16 +9,16 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * What the master switch of a safety rule is to be turned to.
+ * A request to set the master switch of a safety rule.
  *
- * @param reason for the journal
+ * @param reason recorded in the journal
  */
 public record MasterSwitchRequest(
         @NotNull ControlState state,
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public MasterSwitchRequest {
         reason = requireNonNullElse(reason, Optional.empty());
     }

@@ -18,18 +18,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node as a user declares it, inside its cluster or by itself.
+ * The desired state of a node, declared within its cluster or on its own.
  *
- * @param id required inside a cluster; when the path names the node, it may be left out
- * @param cluster required when the node is declared by itself; inside a cluster it may be left out
+ * @param id required within a cluster; optional if the path names the node
+ * @param cluster required if the node is declared on its own; optional within a cluster
  * @param address {@code host:port}
- * @param weight its share of traffic relative to its peers; default 1, 0 takes none
- * @param adminState when left out, the node keeps the state it has; a new node is {@code ENABLED}
- * @param agent {@code host:port} where the agent of a PostgreSQL node answers; required of one, and of no other
- * @param priority the higher, the rather it is promoted; default 100
- * @param nofailover it is never promoted; default false
- * @param spare of an N+1 cluster: it takes traffic only when it is needed; default false
- * @param tier nodes of a later tier take traffic only when too few of those before can; default 0, the first
+ * @param weight the share of traffic relative to other nodes; default 1; 0 means no traffic
+ * @param adminState if omitted, an existing node keeps its state and a new node is {@code ENABLED}
+ * @param agent {@code host:port} of the agent; required for PostgreSQL nodes only
+ * @param priority nodes with a higher priority are preferred for promotion; default 100
+ * @param nofailover whether the node is excluded from promotion; default false
+ * @param spare in an N+1 cluster, whether the node receives traffic only when needed; default false
+ * @param tier a higher tier receives traffic only if lower tiers have too few available nodes; default 0
  */
 public record NodeDeclaration(
         Optional<NodeId> id,
@@ -46,7 +46,7 @@ public record NodeDeclaration(
         Boolean spare,
         @Min(0) @Max(FailoverTraits.MAX_TIER) Integer tier) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public NodeDeclaration {
         id = requireNonNullElse(id, Optional.empty());
         cluster = requireNonNullElse(cluster, Optional.empty());

@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a node is held healthy or not.
+ * The health verdict on a node and the evidence for it.
  *
- * @param decided what a quorum decided last, which routing keeps to while the status is UNKNOWN
- * @param degraded whether a quorum holds that it works, but badly: gateways give it a tenth of its share
- * @param rule the rule in words, with its numbers, such as "2 of 3 observers agree; DOWN after 3 failures in a row"
- * @param reason how the rule came out
- * @param quorum how many observers must agree
- * @param nextDeadline the latest time by which the verdict changes if every check fails from now on (or succeeds, when
+ * @param decided the last quorum decision, which routing uses while the status is UNKNOWN
+ * @param degraded whether a quorum considers the node degraded; gateways then give it 10% of its share
+ * @param rule a description of the rule, such as "2 of 3 observers agree; DOWN after 3 consecutive failures"
+ * @param reason the result of evaluating the rule
+ * @param quorum the number of observers that must agree
+ * @param nextDeadline the latest time at which the verdict changes if every check fails from now on (or succeeds, if
  *     the node is unhealthy)
- * @param dampedUntil until when a node that turned DOWN too often has to answer every check; the latest time when the observer
- *     that answers here doesn't watch the node
- * @param lostDependency a cluster that the node's own depends on and that serves nobody now; while it is set, of the node's
- *     failed checks only refused connections count
- * @param observers what each observer holds and has seen
+ * @param dampedUntil the time until which a flapping node must pass every check; an upper bound if the responding
+ *     observer does not check the node
+ * @param lostDependency an unavailable cluster on which the node's cluster depends; while it is set, only refused
+ *     connections count as failed checks
+ * @param observers the opinion and evidence of each observer
  */
 public record NodeHealthView(
         NodeId node,
@@ -43,12 +43,12 @@ public record NodeHealthView(
         List<ObserverEvidence> observers) {
 
     /**
-     * One observer's part.
+     * The opinion and evidence of one observer.
      *
-     * @param votes whether its opinion counts: it is alive and not isolated
-     * @param since when its opinion changed
-     * @param evidence the check that changed it
-     * @param lastProbe its newest check; known only of the observer that answers
+     * @param votes whether the opinion counts, which requires a live observer that is not isolated
+     * @param since when the opinion last changed
+     * @param evidence the check that changed the opinion
+     * @param lastProbe the latest check; available only for the responding observer
      */
     public record ObserverEvidence(
             ObserverId observer,

@@ -4,13 +4,14 @@ import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 
 /**
- * What one gateway has led to one node. The counts grow until the gateway forgets the node or ends.
+ * The traffic that one gateway has forwarded to one node. Counters are cumulative until the gateway drops the node or
+ * stops.
  *
- * @param takesTraffic whether the gateway's table lets it have new requests
- * @param left requests and connections that were led to it and have not ended
- * @param answers that it has given to requests, or owed: no answer counts as an error
- * @param errors among them, with a status of 500 and more
- * @param waited for all of them together
+ * @param takesTraffic whether the gateway's routing table allows new requests to the node
+ * @param inFlight in-flight requests and open connections
+ * @param responses the number of responses; a missing response is included and counts as an error
+ * @param errors the number of responses with status 500 or higher
+ * @param totalLatency the sum of all response times
  */
 public record NodeTrafficView(
-        NodeId node, boolean takesTraffic, int left, long answers, long errors, Duration waited) {}
+        NodeId node, boolean takesTraffic, int inFlight, long responses, long errors, Duration totalLatency) {}

@@ -22,17 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node as the API shows it.
+ * The API representation of a node.
  *
- * @param tier 0 takes traffic first
- * @param phase SYNCHRONISING until it may take traffic
+ * @param tier tier 0 receives traffic first
+ * @param phase SYNCHRONIZING until the node may receive traffic
  * @param health the verdict of the observers
- * @param degraded whether the observers hold that it works, but badly: gateways give it a tenth of its share
- * @param takesTraffic whether clients are led to it, as far as the store knows; a gateway may have ejected it
- * @param healthSince when the verdict changed; empty while there is none
- * @param agent where the agent of a PostgreSQL node answers; empty of every other node
- * @param priority the higher, the rather it is promoted; of an active-passive cluster, as the next
- * @param nofailover it is never promoted
+ * @param degraded whether the observers consider the node degraded; gateways then give it 10% of its share
+ * @param takesTraffic whether traffic is routed to the node according to the store; a gateway may have ejected it
+ * @param healthSince when the verdict last changed; empty if there is no verdict
+ * @param agent the address of the agent; empty unless this is a PostgreSQL node
+ * @param priority nodes with a higher priority are preferred for promotion; active-passive clusters only
+ * @param nofailover whether the node is excluded from promotion; active-passive clusters only
  */
 public record NodeView(
         NodeId id,
@@ -56,11 +56,15 @@ public record NodeView(
         Revision version) {
 
     public NodeView {
-        degraded = requireNonNullElse(degraded, false); // Absent in the answer of an older version.
+        degraded = requireNonNullElse(degraded, false); // Absent in responses from an older version.
     }
 
-    /** @param cluster that the node is in */
-    public static NodeView of(Node node, ClusterState.Members cluster) {
+    /**
+     * Returns the view of a node.
+     *
+     * @param cluster the cluster that contains the node
+     */
+    public static NodeView of(Node node, ClusterState.ClusterSnapshot cluster) {
         ClusterSettings settings = cluster.cluster().settings();
         Optional<NodeHealth> health = cluster.healthOf(node.id());
         NodePhase phase = node.phase(settings, health);

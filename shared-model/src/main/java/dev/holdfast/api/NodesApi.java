@@ -16,9 +16,9 @@ public interface NodesApi {
     NodeView node(@PathVariable NodeId id);
 
     /**
-     * Sets the admin state. Setting the state that the node already has changes nothing and succeeds.
+     * Sets the admin state. Setting the current state again succeeds and has no effect.
      *
-     * @param force takes out even the last node of its cluster that takes traffic
+     * @param force allows taking the cluster's last serving node out of service
      */
     @PutExchange("/{id}/admin-state")
     NodeView setAdminState(

@@ -3,7 +3,7 @@ package dev.holdfast.api;
 import dev.holdfast.model.health.ObserverId;
 import java.time.Instant;
 
-/** An observer as the API shows it. */
+/** The API representation of an observer. */
 public record ObserverView(
         ObserverId id,
         String location,

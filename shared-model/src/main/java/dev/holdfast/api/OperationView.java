@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An operation as the API shows it.
+ * The API representation of an operation.
  *
- * @param progressPercent steps done of all steps
- * @param cancellable whether a cancel would be taken now
+ * @param progressPercent the percentage of completed steps
+ * @param cancellable whether a cancellation request would currently be accepted
  */
 public record OperationView(
         OperationId id,

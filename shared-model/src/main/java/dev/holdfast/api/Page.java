@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Part of a list.
+ * One page of a list.
  *
- * @param next give this as {@code after} to get the next part; empty on the last one
+ * @param next the value to pass as {@code after} to get the next page; empty on the last page
  */
 public record Page<T>(List<T> items, Optional<String> next) {
 

@@ -11,10 +11,10 @@ import org.springframework.web.service.annotation.PostExchange;
 @HttpExchange("/api/v1/clusters")
 public interface PrimariesApi {
 
-    /** Hands the primary's role over to {@code target}; a refusal is a client error. */
+    /** Starts a switchover to {@code target}. A rejection is returned as a client error. */
     @PostExchange("/{id}/switchover")
-    PrimaryView switchover(@PathVariable ClusterId id, @RequestBody SwitchoverOrder order);
+    PrimaryView switchover(@PathVariable ClusterId id, @RequestBody SwitchoverCommand command);
 
-    /** What is wanted, and why. */
-    record SwitchoverOrder(NodeId target, String reason) {}
+    /** The target of a switchover and the reason for it. */
+    record SwitchoverCommand(NodeId target, String reason) {}
 }

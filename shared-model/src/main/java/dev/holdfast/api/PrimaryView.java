@@ -3,19 +3,19 @@ package dev.holdfast.api;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FailoverPolicy.Durability;
-import dev.holdfast.model.replication.Handover;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.HookRun;
-import dev.holdfast.model.replication.OpenLoss;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.replication.Reign;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.model.replication.Servicing;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
@@ -25,26 +25,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The primary of a cluster as the API shows it.
+ * The API representation of a cluster's primary.
  *
- * @param epoch grows whenever the primary may change
- * @param since when the phase began
+ * @param epoch increases whenever the primary may change
+ * @param since when the phase started
  * @param primary the only node that may be primary in this epoch
- * @param confirmed whether it has been seen as primary since it was designated
- * @param claimed which standbys hold every acknowledged write, at least so many of them
- * @param wanted what PostgreSQL is told to wait for
- * @param durability what acknowledged writes rely on at this moment: ASYNC while nothing but a lease bounds the primary
- * @param durabilityRisks reasons why {@code claimed} may lack acknowledged writes; empty if there are none
- * @param lease how long the primary may go on without a controller; empty when it needs no lease
- * @param openLosses former primaries that have to come back until it is known what was lost with them
- * @param handover the failover or switchover that runs
- * @param blocked why nothing is done although something is wrong
- * @param doubtful nodes that are cloned before they count again
- * @param servicing the nodes that are being cloned or restarted, and how the newest restart of each went
- * @param paused nothing begins by itself while it is present
- * @param pausedEverywhere nothing begins by itself in any cluster while it is present
- * @param scheduled the switchover that is to begin at a time
- * @param hooks those that are due and have not answered yet, and those that refuse the switchover
+ * @param confirmed whether the node has been observed as primary since it was designated
+ * @param guaranteed the synchronous quorum that is guaranteed to have every acknowledged write
+ * @param desired the synchronous quorum that PostgreSQL is configured to wait for
+ * @param durability the effective durability: ASYNC while only a lease constrains the primary
+ * @param durabilityRisks reasons why {@code guaranteed} may lack acknowledged writes; empty if there are none
+ * @param lease how long the primary may run without contact with a controller; empty if it needs no lease
+ * @param pendingDataLossChecks former primaries that must return before their data loss can be measured
+ * @param activeFailover the failover or switchover in progress
+ * @param blocked why no action is taken despite a problem
+ * @param pendingReinit nodes that must be cloned again before they count as standbys
+ * @param maintenanceTasks pending clones and restarts, and the result of each node's latest restart
+ * @param paused present while automatic failover is paused for this cluster
+ * @param globalPause present while automatic failover is paused for all clusters
+ * @param scheduled the scheduled switchover
+ * @param hooks hooks that are due and have not responded, and hooks that rejected the switchover
  * @param warnings side effects of an accepted request, such as replication slots that are lost; otherwise empty
  */
 public record PrimaryView(
@@ -54,18 +54,18 @@ public record PrimaryView(
         Instant since,
         NodeId primary,
         boolean confirmed,
-        Synchronous claimed,
-        Synchronous wanted,
+        SyncQuorum guaranteed,
+        SyncQuorum desired,
         Durability durability,
         List<String> durabilityRisks,
         Optional<Duration> lease,
-        List<OpenLoss> openLosses,
-        Optional<Handover> handover,
-        Optional<Refusal> blocked,
-        Set<NodeId> doubtful,
-        Servicing servicing,
+        List<PendingDataLossCheck> pendingDataLossChecks,
+        Optional<ActiveFailover> activeFailover,
+        Optional<Rejection> blocked,
+        Set<NodeId> pendingReinit,
+        MaintenanceTasks maintenanceTasks,
         Optional<ClusterPrimary.Pause> paused,
-        Optional<ClusterPrimary.Pause> pausedEverywhere,
+        Optional<ClusterPrimary.Pause> globalPause,
         Optional<ScheduledSwitchover> scheduled,
         List<HookRun> hooks,
         List<String> warnings,
@@ -76,44 +76,45 @@ public record PrimaryView(
         warnings = List.copyOf(requireNonNullElse(warnings, List.of()));
     }
 
-    /** The primary as {@code view} has it. */
-    public static PrimaryView of(Optional<PauseEverywhere> everywhere, ClusterPrimary primary) {
-        return of(everywhere, primary, List.of());
+    /** Returns the view of the primary and the global pause. */
+    public static PrimaryView of(Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary) {
+        return of(globalPause, requirePrimary, List.of());
     }
 
     /** Returns the view for the response to a request that has side effects. */
-    public static PrimaryView of(Optional<PauseEverywhere> everywhere, ClusterPrimary primary, List<String> warnings) {
-        PrimaryRecord record = primary.record();
+    public static PrimaryView of(
+            Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary, List<String> warnings) {
+        PrimaryRecord record = requirePrimary.record();
         return new PrimaryView(
-                primary.cluster(),
-                record.number().epoch(),
+                requirePrimary.cluster(),
+                record.fencingToken().epoch(),
                 record.phase(),
                 record.since(),
-                record.reign().primary(),
-                record.reign().confirmed(),
-                record.reign().claimed(),
-                record.reign().wanted(),
-                record.reign().restsOnLease() ? Durability.ASYNC : Durability.QUORUM,
+                record.primaryState().primary(),
+                record.primaryState().confirmed(),
+                record.primaryState().guaranteed(),
+                record.primaryState().desired(),
+                record.primaryState().reliesOnLease() ? Durability.ASYNC : Durability.QUORUM,
                 record.drift().durabilityRisks(),
-                record.reign().lease().map(Reign.Lease::longest),
-                record.possibleLosses(),
-                record.handover(),
+                record.primaryState().lease().map(PrimaryState.Lease::maxDuration),
+                record.possibleDataLosses(),
+                record.activeFailover(),
                 record.blocked(),
-                record.doubtful(),
-                record.servicing(),
-                primary.paused(),
-                everywhere.map(PauseEverywhere::pause),
-                primary.scheduled(),
-                primary.hooks().runs(),
+                record.pendingReinit(),
+                record.maintenanceTasks(),
+                requirePrimary.paused(),
+                globalPause.map(GlobalPause::pause),
+                requirePrimary.scheduled(),
+                requirePrimary.hooks().runs(),
                 warnings,
-                version(everywhere, primary));
+                version(globalPause, requirePrimary));
     }
 
-    /** Of all that the view of this primary shows. */
-    public static Revision version(Optional<PauseEverywhere> everywhere, ClusterPrimary primary) {
-        return everywhere
-                .map(PauseEverywhere::version)
-                .filter(pause -> pause.isAfter(primary.version()))
-                .orElse(primary.version());
+    /** Returns the latest revision that affects the view, including the global pause. */
+    public static Revision version(Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary) {
+        return globalPause
+                .map(GlobalPause::version)
+                .filter(pause -> pause.isAfter(requirePrimary.version()))
+                .orElse(requirePrimary.version());
     }
 }

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A region as a user declares it.
+ * The desired state of a region.
  *
- * @param id may be left out; when given, it is the id in the path
- * @param displayName for people; default: the id
- * @param zones the failure domains inside it, at least one
+ * @param id optional; if present, it must match the ID in the path
+ * @param displayName a human-readable name; default: the ID
+ * @param zones the failure domains within the region; at least one
  */
 public record RegionDeclaration(
         Optional<RegionId> id,
@@ -24,7 +24,7 @@ public record RegionDeclaration(
         @NotEmpty @Size(max = 100) List<@NotNull ZoneId> zones,
         @Size(max = 64) Map<@Size(max = 63) String, @NotNull @Size(max = 253) String> labels) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RegionDeclaration {
         id = requireNonNullElse(id, Optional.empty());
         displayName = requireNonNullElse(displayName, Optional.empty());

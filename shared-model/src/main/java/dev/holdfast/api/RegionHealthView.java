@@ -1,21 +1,21 @@
 package dev.holdfast.api;
 
 import dev.holdfast.model.evacuation.EvacuationId;
-import dev.holdfast.model.evacuation.Impact;
+import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.topology.RegionId;
 import java.util.Optional;
 
 /**
- * Whether a region serves, and what its loss would mean.
+ * The health of a region and the impact of losing it.
  *
- * @param state what its routing control is turned to
- * @param share percent of its usual traffic that it gets while it is on
- * @param nodes that are meant to serve there
- * @param down of them, by the word of observers
- * @param failure why it counts as failed; empty while it is fit
- * @param impact of its loss, as things are now
- * @param evacuation that runs; empty when none does
+ * @param state the state of the region's routing control
+ * @param share the percentage of its normal traffic that the region receives while it is on
+ * @param nodes the number of nodes that are expected to serve in the region
+ * @param down how many of those nodes the observers report as down
+ * @param failure why the region is considered failed; empty while it is healthy
+ * @param impact the current impact of losing the region
+ * @param evacuation the evacuation in progress, if any
  */
 public record RegionHealthView(
         RegionId region,
@@ -24,5 +24,5 @@ public record RegionHealthView(
         int nodes,
         int down,
         Optional<String> failure,
-        Impact impact,
+        EvacuationImpact impact,
         Optional<EvacuationId> evacuation) {}

@@ -7,25 +7,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What regions are to one another.
+ * Connectivity and replication between regions.
  *
- * @param links as regional gateways have measured them lately; none from regions whose gateways don't say where they stand
- * @param sights what each observer holds of each region
- * @param replication of databases whose primary stands in another region than a standby
+ * @param links recent measurements by regional gateways; gateways without a configured region are omitted
+ * @param reachability the reachability of each region from each observer
+ * @param replication databases that have a standby in a different region from the primary
  */
-public record RegionMatrixView(List<Link> links, List<Sight> sights, List<ReplicationView> replication) {
+public record RegionMatrixView(List<Link> links, List<Reachability> reachability, List<ReplicationView> replication) {
 
     /**
-     * @param latency of a connection, the least of all gateways there; empty when none of them gets through
-     * @param lossPercent of the tries to connect, the most of all gateways there
+     * The network link between two regions.
+     *
+     * @param latency the lowest connect time among the gateways in {@code from}; empty if none can connect
+     * @param lossPercent the highest percentage of failed connection attempts among those gateways
      */
     public record Link(RegionId from, RegionId to, Optional<Duration> latency, double lossPercent) {}
 
     /**
-     * @param location where the observer watches from
-     * @param votes whether its opinions count now
-     * @param nodes that it may watch there
-     * @param down of them, as it holds
+     * The reachability of one region from one observer.
+     *
+     * @param location the location of the observer
+     * @param votes whether the observer's opinions currently count
+     * @param nodes the number of nodes in the region that the observer may check
+     * @param down how many of those nodes the observer considers down
      */
-    public record Sight(ObserverId observer, String location, boolean votes, RegionId region, int nodes, int down) {}
+    public record Reachability(
+            ObserverId observer, String location, boolean votes, RegionId region, int nodes, int down) {}
 }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A region as the API shows it.
+ * The API representation of a region.
  *
- * @param nodes how many nodes it has
+ * @param nodes the number of nodes in the region
  */
 public record RegionView(
         RegionId id, String displayName, List<ZoneId> zones, Map<String, String> labels, int nodes, Revision version) {}

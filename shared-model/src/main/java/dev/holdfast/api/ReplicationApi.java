@@ -5,11 +5,11 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 
-/** How databases replicate; served by failover-service. */
+/** The replication status API; served by failover-service. */
 @HttpExchange("/api/v1/clusters")
 public interface ReplicationApi {
 
-    /** Asks the agents of a PostgreSQL cluster. */
+    /** Queries the agents of a PostgreSQL cluster for its replication status. */
     @GetExchange("/{id}/replication")
     ReplicationView replication(@PathVariable ClusterId id);
 }

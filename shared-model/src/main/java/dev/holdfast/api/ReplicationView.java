@@ -9,19 +9,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far the standbys of a PostgreSQL cluster are behind, by the word of the agents.
+ * The replication lag of the standbys of a PostgreSQL cluster, as reported by the agents.
  *
- * @param primary the node, and where it stands
+ * @param primary the primary node, which is located in {@code region}
  */
 public record ReplicationView(ClusterId cluster, NodeId primary, RegionId region, List<Standby> standbys) {
 
     /**
-     * @param lagBytes of the log that it hasn't flushed yet; empty when its agent or the primary's doesn't tell
-     * @param receives whether it gets the log now
+     * The replication status of one standby.
+     *
+     * @param lagBytes bytes of WAL not yet flushed; empty if the agent of the standby or primary does not report it
+     * @param streaming whether the standby is currently streaming WAL
      */
-    public record Standby(NodeId node, RegionId region, Optional<Long> lagBytes, boolean receives) {
+    public record Standby(NodeId node, RegionId region, Optional<Long> lagBytes, boolean streaming) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Standby {
             lagBytes = requireNonNullElse(lagBytes, Optional.empty());
         }

@@ -11,10 +11,10 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * What a routing control is to be turned to.
+ * A request to set a routing control.
  *
- * @param share percent of its usual traffic that a region gets from now on; default: all of it
- * @param reason for the journal; required when rules are overridden
+ * @param share the percentage of its normal traffic that a region receives; default 100
+ * @param reason recorded in the journal; required when safety rules are overridden
  */
 public record RoutingControlRequest(
         @NotNull ControlState state,
@@ -22,7 +22,7 @@ public record RoutingControlRequest(
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RoutingControlRequest {
         share = requireNonNullElse(share, Optional.empty());
         reason = requireNonNullElse(reason, Optional.empty());

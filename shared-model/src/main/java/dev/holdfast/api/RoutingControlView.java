@@ -10,13 +10,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A routing control as the API shows it.
+ * The API representation of a routing control.
  *
  * @param cluster empty for the control of a whole region
- * @param state its own; a cluster gets no traffic in a region that is off, whatever its control there says
- * @param share percent of its usual traffic that the region gets while it is on
- * @param changedAt when it was last turned; empty for one that never was
- * @param version 0 for one that was never turned
+ * @param state the control's own state; a region that is off receives no traffic regardless of its cluster controls
+ * @param share the percentage of its normal traffic that the region receives while it is on
+ * @param changedAt when the control was last set; empty if it was never set
+ * @param version 0 if the control was never set
  */
 public record RoutingControlView(
         RoutingControlId id,
@@ -29,14 +29,18 @@ public record RoutingControlView(
         Optional<String> reason,
         Revision version) {
 
-    /** @param recorded empty for one that was never turned */
+    /**
+     * Returns the view of a control.
+     *
+     * @param recorded empty if the control was never set
+     */
     public static RoutingControlView of(RoutingControlId id, Optional<RoutingControl> recorded) {
         return new RoutingControlView(
                 id,
                 id.region(),
                 id.cluster(),
                 recorded.map(RoutingControl::state).orElse(ControlState.ON),
-                recorded.map(RoutingControl::share).orElse(RoutingControl.WHOLE),
+                recorded.map(RoutingControl::share).orElse(RoutingControl.FULL_SHARE),
                 recorded.map(RoutingControl::changedAt),
                 recorded.map(RoutingControl::changedBy),
                 recorded.flatMap(RoutingControl::reason),

@@ -15,30 +15,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What several routing controls are to be turned to, all or none of them. Those not listed stay as they are.
+ * A request to set several routing controls atomically. Controls that are not listed are unchanged.
  *
- * @param reason for the journal; required when rules are overridden
+ * @param reason recorded in the journal; required when safety rules are overridden
  */
 public record RoutingControlsRequest(
-        @NotEmpty @Size(max = 100) List<@NotNull @Valid Turn> controls,
+        @NotEmpty @Size(max = 100) List<@NotNull @Valid ControlUpdate> controls,
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason) {
 
     /**
-     * One of them.
+     * The new state of one control.
      *
-     * @param share percent of its usual traffic that a region gets from now on; default: all of it
+     * @param share the percentage of its normal traffic that a region receives; default 100
      */
-    public record Turn(
+    public record ControlUpdate(
             @NotNull RoutingControlId id, @NotNull ControlState state, Optional<@Min(1) @Max(100) Integer> share) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
-        public Turn {
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+        public ControlUpdate {
             share = requireNonNullElse(share, Optional.empty());
         }
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RoutingControlsRequest {
         controls = requireNonNullElse(controls, List.of());
         reason = requireNonNullElse(reason, Optional.empty());

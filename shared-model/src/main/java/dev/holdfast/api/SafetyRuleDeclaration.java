@@ -17,13 +17,14 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * A safety rule as a user declares it. At least one of {@code atLeast}, {@code masterSwitch} and {@code waitPeriod} is given.
+ * The desired state of a safety rule. At least one of {@code atLeast}, {@code masterSwitch} and {@code waitPeriod} must
+ * be set.
  *
- * @param id may be left out; when given, it is the id in the path
- * @param controls that it covers
- * @param atLeast how many of them stay on
- * @param masterSwitch they change only while it is ON; default: no such switch
- * @param waitPeriod after a change of one of them, until the next may follow; default 0s
+ * @param id optional; if present, it must match the ID in the path
+ * @param controls the routing controls that the rule covers
+ * @param atLeast the minimum number of controls that must remain on
+ * @param masterSwitch the controls can change only while this switch is ON; default: no switch
+ * @param waitPeriod the minimum time between changes to the controls; default 0s
  */
 public record SafetyRuleDeclaration(
         Optional<SafetyRuleId> id,
@@ -32,7 +33,7 @@ public record SafetyRuleDeclaration(
         Optional<ControlState> masterSwitch,
         @DurationMin(millis = 0) @DurationMax(days = 7) Duration waitPeriod) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public SafetyRuleDeclaration {
         id = requireNonNullElse(id, Optional.empty());
         controls = requireNonNullElse(controls, List.of());

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A safety rule as the API shows it.
+ * The API representation of a safety rule.
  *
- * @param builtIn whether it is always there, and can be neither changed nor overridden
+ * @param builtIn whether the rule always exists and cannot be changed or overridden
  */
 public record SafetyRuleView(
         SafetyRuleId id,

@@ -6,12 +6,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where the services answer: base URLs, one for each replica.
+ * The base URLs of the services, one for each replica.
  *
  * @param region default {@code http://127.0.0.1:9101}
  * @param health default {@code http://127.0.0.1:9201}
  * @param failover default {@code http://127.0.0.1:9301}
- * @param gateways control ports of all gateways; default {@code http://127.0.0.1:9000}
+ * @param gateways the control ports of all gateways; default {@code http://127.0.0.1:9000}
  */
 @ConfigurationProperties("holdfast.services")
 public record ServiceAddresses(
@@ -31,8 +31,8 @@ public record ServiceAddresses(
         for (URI address : addresses) {
             boolean http = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
             if (!http || address.getHost() == null) {
-                throw new IllegalArgumentException(
-                        "holdfast.services." + name + " holds base URLs such as http://10.0.0.5:9101, not " + address);
+                throw new IllegalArgumentException("holdfast.services." + name
+                        + " must contain base URLs such as http://10.0.0.5:9101 (got " + address + ")");
             }
         }
         return List.copyOf(addresses);

@@ -2,12 +2,12 @@ package dev.holdfast.api;
 
 import dev.holdfast.model.journal.Revision;
 
-/** How a version stands in {@code ETag} and {@code If-Match}. */
+/** Formats a version for the {@code ETag} and {@code If-Match} headers. */
 public final class VersionTag {
 
     private VersionTag() {}
 
-    /** The version in quotes, such as {@code "42"}. */
+    /** Returns the version in quotes, such as {@code "42"}. */
     public static String of(Revision version) {
         return "\"" + version + "\"";
     }

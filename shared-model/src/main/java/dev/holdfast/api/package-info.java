@@ -1,4 +1,4 @@
-/** The control API as it goes over the wire: documents, views, and one HTTP interface for each resource. */
+/** The wire format of the control API: requests, views, and one HTTP interface for each resource. */
 @NullMarked
 package dev.holdfast.api;
 

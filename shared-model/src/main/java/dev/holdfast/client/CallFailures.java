@@ -10,40 +10,40 @@ import org.springframework.web.client.RestClientResponseException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tells people why a call failed. */
+/** Formats failed HTTP calls as human-readable messages. */
 public final class CallFailures {
 
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
 
-    /** Enough for a sentence; a stack trace or a page of HTML doesn't belong in an operation's account. */
+    /** Long enough for a sentence. A stack trace or an HTML page does not belong in the status of an operation. */
     private static final int MAX_LENGTH = 300;
 
     private CallFailures() {}
 
-    /** One line: the detail of a problem, else the status and the beginning of the body, else what broke. */
-    public static String told(RestClientException failure) {
-        return shortened(
+    /** Returns one line: the status with the problem detail or the start of the body, or else the root cause. */
+    public static String describe(RestClientException failure) {
+        return truncate(
                 switch (failure) {
-                    case RestClientResponseException answered ->
-                        answered.getStatusCode().value() + " " + explained(answered.getResponseBodyAsString());
+                    case RestClientResponseException response ->
+                        response.getStatusCode().value() + " " + detailOrBody(response.getResponseBodyAsString());
                     case ResourceAccessException unreachable -> rootMessage(unreachable);
                     default -> rootMessage(failure);
                 });
     }
 
-    /** One line about an answer: the status and the detail of a problem, or the beginning of another body. */
-    public static String told(int status, String body) {
-        return shortened(status + " " + explained(body));
+    /** Returns one line: the status with the problem detail or the start of the body. */
+    public static String describe(int status, String body) {
+        return truncate(status + " " + detailOrBody(body));
     }
 
-    private static String explained(String body) {
+    private static String detailOrBody(String body) {
         try {
-            // The document null and one without a detail are no problems of ours either.
+            // A null document, or one without a detail, is not a Holdfast problem response either.
             return Optional.ofNullable(MAPPER.readValue(body, Problem.class))
                     .map(Problem::detail)
                     .orElse(body);
         } catch (JacksonException e) {
-            // Not one of ours, such as the answer of a hook: it is shown as it came.
+            // Not a Holdfast problem response (for example, from a hook), so show the body unchanged.
             return body;
         }
     }
@@ -57,9 +57,9 @@ public final class CallFailures {
         return root.getMessage() == null ? name : name + ": " + root.getMessage();
     }
 
-    private static String shortened(String text) {
+    private static String truncate(String text) {
         String line = text.replaceAll("\\s+", " ").strip();
-        String beginning = VisibleText.quoted(line, MAX_LENGTH);
-        return beginning.length() < line.length() ? beginning + "…" : beginning;
+        String prefix = VisibleText.sanitize(line, MAX_LENGTH);
+        return prefix.length() < line.length() ? prefix + "…" : prefix;
     }
 }

@@ -13,7 +13,7 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
-/** Makes HTTP clients whose every call ends: connecting and answering each have a timeout. */
+/** Creates HTTP clients that always have a connect timeout and a response timeout. */
 public final class HttpClients {
 
     private final RestClient.Builder builder;
@@ -21,12 +21,14 @@ public final class HttpClients {
     private final Optional<String> serviceToken;
 
     /**
+     * Creates the factory.
+     *
      * @param builder is copied for each client
-     * @param serviceToken shown to other services, and to nobody else
+     * @param serviceToken sent only to other Holdfast services
      */
     public HttpClients(RestClient.Builder builder, Duration connectTimeout, Optional<String> serviceToken) {
         this.builder = builder;
-        // No upgrade to HTTP/2 is tried, which some servers answer oddly.
+        // Do not attempt an HTTP/2 upgrade, which some servers handle incorrectly.
         this.http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(connectTimeout)
@@ -34,12 +36,12 @@ public final class HttpClients {
         this.serviceToken = serviceToken;
     }
 
-    /** A client for anyone, which knows no secret. */
-    public RestClient plain(Duration timeout) {
+    /** Returns a client that sends no credentials and can be used for any server. */
+    public RestClient unauthenticated(Duration timeout) {
         return withTimeout(timeout).build();
     }
 
-    /** A client of one service at {@code address}, through its HTTP interface. */
+    /** Returns a client for the HTTP interface of the service at {@code address}. */
     public <T> T service(Class<T> api, URI address, Duration timeout) {
         RestClient.Builder service =
                 withTimeout(timeout).baseUrl(address.toString()).requestInterceptor(CallHeaders.interceptor());
@@ -49,9 +51,9 @@ public final class HttpClients {
                 .createClient(api);
     }
 
-    /** Clients of all replicas of one service. */
-    public <T> Replicas<T> replicas(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
-        return new Replicas<>(byAddress(api, addresses, timeout));
+    /** Returns a client for all replicas of one service. */
+    public <T> ServiceReplicas<T> replicas(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+        return new ServiceReplicas<>(byAddress(api, addresses, timeout));
     }
 
     /** Returns a thread-safe supplier of immutable snapshots: one client per current address, keyed by base URL. */

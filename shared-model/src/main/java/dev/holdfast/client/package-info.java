@@ -1,4 +1,4 @@
-/** How services call one another; every call has a timeout. */
+/** HTTP clients for calls between services. Every call has a timeout. */
 @NullMarked
 package dev.holdfast.client;
 

@@ -27,7 +27,7 @@ class NodeViewTest {
                 degraded);
         return NodeView.of(
                 node,
-                ClusterState.Members.of(
+                ClusterState.ClusterSnapshot.of(
                         StoreFixtures.cluster("shop"), List.of(node), List.of(verdict), Optional.empty()));
     }
 
@@ -38,9 +38,9 @@ class NodeViewTest {
     }
 
     @Test
-    void readsWhatAnOlderVersionAnswers() {
-        String written = HoldfastJson.jsonMapper().writeValueAsString(view(false));
-        assertThat(HoldfastJson.jsonMapper().readValue(written.replace("\"degraded\":false,", ""), NodeView.class))
+    void parsesResponseFromOlderVersion() {
+        String json = HoldfastJson.jsonMapper().writeValueAsString(view(false));
+        assertThat(HoldfastJson.jsonMapper().readValue(json.replace("\"degraded\":false,", ""), NodeView.class))
                 .isEqualTo(view(false));
     }
 }

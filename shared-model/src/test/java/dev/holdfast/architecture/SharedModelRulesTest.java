@@ -11,34 +11,34 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.testing.HouseRules;
+import dev.holdfast.testing.ArchitectureRules;
 
-@AnalyzeClasses(packages = "dev.holdfast", importOptions = HouseRules.MainClasses.class)
+@AnalyzeClasses(packages = "dev.holdfast", importOptions = ArchitectureRules.MainClasses.class)
 class SharedModelRulesTest {
 
     @ArchTest
-    static final ArchRule time = HouseRules.TIME_CHANCE_AND_IDS_COME_FROM_OUTSIDE;
+    static final ArchRule time = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 
     @ArchTest
-    static final ArchRule features = HouseRules.PACKAGES_NAME_FEATURES;
+    static final ArchRule features = ArchitectureRules.PACKAGES_ARE_NAMED_BY_FEATURE;
 
     @ArchTest
-    static final ArchRule records = HouseRules.CONFIGURATION_IS_A_RECORD;
+    static final ArchRule records = ArchitectureRules.CONFIGURATION_IS_A_RECORD;
 
     @ArchTest
-    static final ArchRule noValues = HouseRules.NO_VALUE_ANNOTATIONS;
+    static final ArchRule noValues = ArchitectureRules.NO_VALUE_ANNOTATIONS;
 
     @ArchTest
-    static final ArchRule constructors = HouseRules.NO_FIELD_INJECTION;
+    static final ArchRule constructors = ArchitectureRules.NO_FIELD_INJECTION;
 
     @ArchTest
-    static final ArchRule quiet = HouseRules.NOTHING_PRINTS;
+    static final ArchRule noStandardStreams = ArchitectureRules.NO_STANDARD_STREAMS;
 
     @ArchTest
-    static final ArchRule noService = HouseRules.importsNoOtherServiceThan("shared");
+    static final ArchRule noService = ArchitectureRules.importsNoOtherServiceThan("shared");
 
     @ArchTest
-    static final ArchRule theDomainIsPure = HouseRules.decidesWithoutDoing(
+    static final ArchRule theDomainIsPure = ArchitectureRules.hasNoSideEffects(
             "dev.holdfast.model.topology",
             "dev.holdfast.model.health",
             "dev.holdfast.model.journal",
@@ -46,7 +46,7 @@ class SharedModelRulesTest {
             "dev.holdfast.model.routing");
 
     @ArchTest
-    static final ArchRule theDomainKnowsNeitherItsWireFormNorItsStore = noClasses()
+    static final ArchRule domainDoesNotDependOnApiOrStore = noClasses()
             .that()
             .resideInAPackage("dev.holdfast.model..")
             .should()
@@ -58,10 +58,10 @@ class SharedModelRulesTest {
                     "tools.jackson.."));
 
     @ArchTest
-    static final ArchRule wireFormsKnowNoStoreAndOfSpringOnlyAnnotationsAndBinding = noClasses()
+    static final ArchRule apiDoesNotDependOnStoreOrSpringRuntime = noClasses()
             .that()
             .resideInAPackage("dev.holdfast.api..")
-            .and(DescribedPredicate.not(HouseRules.WIRING))
+            .and(DescribedPredicate.not(ArchitectureRules.WIRING))
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                     "jakarta.persistence..",
@@ -74,16 +74,17 @@ class SharedModelRulesTest {
                     "org.springframework.security..",
                     "org.springframework.transaction.."));
 
-    /** It would be written as a member that no reader knows, and readers are strict. */
+    /** Jackson would serialize a getter as an extra field, which strict readers reject. */
     @ArchTest
-    static final ArchRule recordsAskNoQuestionThatLooksLikeAMember = noMethods()
+    static final ArchRule recordsHaveNoGetterStyleMethods = noMethods()
             .that()
             .areDeclaredInClassesThat(resideInAnyPackage("dev.holdfast.api..", "dev.holdfast.model..")
                     .and(DescribedPredicate.describe("are records", JavaClass::isRecord)))
             .and()
             .areNotStatic()
             .and(DescribedPredicate.<JavaMethod>describe(
-                    "take nothing", method -> method.getRawParameterTypes().isEmpty()))
+                    "have no parameters",
+                    method -> method.getRawParameterTypes().isEmpty()))
             .should()
             .haveNameMatching("(is|get)[A-Z].*");
 

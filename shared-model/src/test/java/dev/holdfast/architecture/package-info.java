@@ -1,4 +1,4 @@
-/** The rules of the house that a compiler can't check. */
+/** Architecture rules that the compiler cannot check. */
 @NullMarked
 package dev.holdfast.architecture;
 

@@ -1,8 +1,8 @@
 package dev.holdfast.model;
 
 import dev.holdfast.model.evacuation.Evacuation;
+import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.evacuation.EvacuationPlan;
-import dev.holdfast.model.evacuation.Impact;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -42,7 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Small valid values, not yet stored. */
+/** Minimal valid values that have not been stored. */
 public final class StoreFixtures {
 
     public static final Instant SOME_TIME = Instant.parse("2026-01-02T03:04:05.123456Z");
@@ -63,8 +63,7 @@ public final class StoreFixtures {
     }
 
     public static Cluster cluster(String id) {
-        ClusterSettings settings = ClusterSettings.DEFAULT
-                .change()
+        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
                 .routes(List.of(new Route("shop.example", "/" + id)))
                 .drainTimeout(Duration.ofMillis(1_500))
                 .build();
@@ -86,27 +85,27 @@ public final class StoreFixtures {
                 Revision.NONE);
     }
 
-    /** A routing control that was never turned before. */
-    public static RoutingControl off(String id) {
+    /** Returns a routing control that is off and has not been stored before. */
+    public static RoutingControl disabledControl(String id) {
         return new RoutingControl(
                 new RoutingControlId(id), ControlState.OFF, SOME_TIME, "tester", Optional.empty(), Revision.NONE);
     }
 
-    /** One that has just begun. */
+    /** Returns an evacuation that has just started. */
     public static Evacuation evacuation(String region, long number) {
         return new Evacuation(
                 new RegionId(region),
                 number,
-                Evacuation.Cause.ORDERED,
+                Evacuation.Cause.MANUAL,
                 EvacuationPlan.DEFAULT,
-                Evacuation.Phase.LEAVING,
+                Evacuation.Phase.DRAINING,
                 0,
                 SOME_TIME,
                 Optional.empty(),
                 Set.of(),
                 false,
-                "it begins",
-                new Impact(
+                "started",
+                new EvacuationImpact(
                         2,
                         12.5,
                         Optional.of(40),
@@ -137,7 +136,7 @@ public final class StoreFixtures {
                 opinion == Opinion.UP ? ProbeOutcome.SUCCESS : ProbeOutcome.TIMEOUT,
                 SOME_TIME,
                 Duration.ofNanos(1_234_567),
-                "as seen");
+                "probe detail");
         boolean up = opinion == Opinion.UP;
         List<Instant> falls = up ? List.of() : List.of(SOME_TIME, SOME_TIME.plusNanos(1));
         Duration failedFor = up ? Duration.ZERO : Duration.ofMillis(750);
@@ -145,7 +144,7 @@ public final class StoreFixtures {
                 new ObserverId(observer), new NodeId(node), opinion, SOME_TIME, evidence, falls, failedFor);
     }
 
-    /** An operation in state RUNNING, whose id is made of {@code number}. */
+    /** Returns a RUNNING operation whose ID is derived from {@code number}. */
     public static Operation operation(long number, String cluster) {
         return new Operation(
                 new OperationId(new UUID(0, number)),

@@ -1,4 +1,4 @@
-/** A gateway without the rest of the suite, whose part the benchmark plays. */
+/** Runs a gateway without the other services, which the benchmark simulates. */
 @NullMarked
 package dev.holdfast.benchmarks.alone;
 

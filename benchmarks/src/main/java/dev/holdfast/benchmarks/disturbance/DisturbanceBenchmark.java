@@ -1,14 +1,14 @@
 package dev.holdfast.benchmarks.disturbance;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.Figures;
+import dev.holdfast.benchmarks.BenchmarkResult;
 import dev.holdfast.benchmarks.MarkdownTable;
-import dev.holdfast.endtoend.LedgerTraffic;
+import dev.holdfast.benchmarks.ResultLine;
+import dev.holdfast.endtoend.DelayedLink;
+import dev.holdfast.endtoend.DistributedDatabase;
+import dev.holdfast.endtoend.DistributedSuite;
 import dev.holdfast.endtoend.NetworkNamespace;
-import dev.holdfast.endtoend.SlowCable;
-import dev.holdfast.endtoend.SpreadDatabase;
-import dev.holdfast.endtoend.SpreadSuite;
+import dev.holdfast.endtoend.WriteTraffic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,40 +22,38 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Makes the machines of a real PostgreSQL cluster hard to reach in every way that is no failure, all at once: latency that
- * jitters, processors that others use, a saturated disk, and processes that stand still for less than the observers tolerate. Everything has
- * its default settings.
+ * Degrades a real PostgreSQL cluster in several ways at once, none of which is a failure: network jitter, CPU
+ * contention, a saturated disk, and process pauses shorter than the observers tolerate. Uses default settings.
  */
 @Command(
         name = "false-failovers.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "Whether a healthy primary is ever replaced because it is slow to answer.")
+        description = "Checks that a slow but healthy primary is never failed over.")
 final class DisturbanceBenchmark extends Benchmark {
 
-    private static final Duration BETWEEN_PAUSES = Duration.ofSeconds(3);
+    private static final Duration PAUSE_INTERVAL = Duration.ofSeconds(3);
 
     @Option(
             names = "--minutes",
             paramLabel = "N",
             defaultValue = "30",
-            description = "How long (default: ${DEFAULT-VALUE}).")
+            description = "Duration in minutes (default: ${DEFAULT-VALUE}).")
     private int minutes;
 
     @Option(
             names = "--latency",
             paramLabel = "MILLISECONDS",
             defaultValue = "200",
-            description =
-                    "The most that a round trip to a database's machine takes; the least is 1 (default: ${DEFAULT-VALUE}).")
+            description = "Maximum round-trip time to a database host; the minimum is 1 (default: ${DEFAULT-VALUE}).")
     private int latency;
 
     @Option(
             names = "--stolen",
             paramLabel = "SHARE",
             defaultValue = "0.2",
-            description = "Of every processor, taken from all processes in bursts (default: ${DEFAULT-VALUE}).")
-    private double stolen;
+            description = "Share of every processor to consume in bursts (default: ${DEFAULT-VALUE}).")
+    private double cpuShare;
 
     @Option(
             names = "--disk-writers",
@@ -68,14 +66,14 @@ final class DisturbanceBenchmark extends Benchmark {
             names = "--pause",
             paramLabel = "MILLISECONDS",
             defaultValue = "400",
-            description = "How long a node or a service stands still, one every 3 s (default: ${DEFAULT-VALUE}).")
+            description = "Duration of the pause of one node or service every 3 s (default: ${DEFAULT-VALUE}).")
     private int pause;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Of the choice of who stands still (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for choosing which process to pause (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     private DisturbanceBenchmark() {}
@@ -85,98 +83,98 @@ final class DisturbanceBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
-        return NetworkNamespace.obstacle().or(SlowCable::obstacle);
+    protected Optional<String> missingPrerequisite() {
+        return NetworkNamespace.unavailableReason().or(DelayedLink::unavailableReason);
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
-        SlowCable.Latency far = new SlowCable.Latency(Duration.ofMillis(1), Duration.ofMillis(latency));
-        try (SpreadSuite suite = SpreadSuite.start(data);
-                SpreadDatabase database = SpreadDatabase.start(suite, far);
+    protected BenchmarkResult measure(Path data) throws Exception {
+        DelayedLink.Latency networkLatency = new DelayedLink.Latency(Duration.ofMillis(1), Duration.ofMillis(latency));
+        try (DistributedSuite suite = DistributedSuite.start(data);
+                DistributedDatabase database = DistributedDatabase.start(suite, networkLatency);
                 DiskLoad _ = new DiskLoad(data, diskWriters)) {
             return disturb(suite, database);
         }
     }
 
-    private Conclusion disturb(SpreadSuite suite, SpreadDatabase database) throws Exception {
+    private BenchmarkResult disturb(DistributedSuite suite, DistributedDatabase database) throws Exception {
         long epoch = database.control().epoch();
-        LedgerTraffic.Result result;
-        Process thief = CpuThief.start(stolen);
-        try (LedgerTraffic traffic = new LedgerTraffic(database.target())) {
+        WriteTraffic.Result result;
+        Process cpuLoad = CpuLoad.start(cpuShare);
+        try (WriteTraffic traffic = new WriteTraffic(database.target())) {
             traffic.start();
             pauseProcesses(suite, database);
-            thief.destroy();
+            cpuLoad.destroy();
             result = traffic.finish();
         } finally {
-            thief.destroy();
+            cpuLoad.destroy();
         }
         JsonNode failovers = suite.control().get("/api/v1/failovers?cluster=db").path("items");
         long epochs = database.control().epoch() - epoch;
         System.out.println(result);
-        failovers.forEach(failover -> System.out.println("replaced: " + failover));
+        failovers.forEach(failover -> System.out.println("failover: " + failover));
         MarkdownTable table = new MarkdownTable(
-                        "Minutes", "False failovers", "Acknowledged rows", "Lost rows", "Rows of two primaries")
+                        "Minutes", "False failovers", "Acknowledged rows", "Lost rows", "Split-brain rows")
                 .row(
                         minutes,
                         failovers.size(),
                         "%,d".formatted(result.acknowledged()),
                         result.lost().size(),
                         result.splitBrain().size());
-        Figures figures = new Figures()
+        ResultLine resultLine = new ResultLine()
                 .add("minutes", minutes)
                 .add("false_failovers", failovers.size())
                 .add("epochs", epochs)
                 .add("acknowledged", result.acknowledged())
                 .add("lost", result.lost().size())
                 .add("split_brain", result.splitBrain().size());
-        return new Conclusion(
+        return new BenchmarkResult(
                 table,
                 List.of(),
-                figures,
+                resultLine,
                 epochs == 0
                         && failovers.isEmpty()
                         && result.lost().isEmpty()
                         && result.splitBrain().isEmpty());
     }
 
-    private void pauseProcesses(SpreadSuite suite, SpreadDatabase database) throws Exception {
+    private void pauseProcesses(DistributedSuite suite, DistributedDatabase database) throws Exception {
         Random random = new Random(seed);
-        List<String> victims = Stream.concat(suite.services().stream(), SpreadDatabase.NODES.stream())
+        List<String> targets = Stream.concat(suite.services().stream(), DistributedDatabase.NODES.stream())
                 .toList();
-        long begun = System.nanoTime();
-        long told = 0;
-        while (System.nanoTime() - begun < Duration.ofMinutes(minutes).toNanos()) {
-            String victim = victims.get(random.nextInt(victims.size()));
-            boolean isNode = SpreadDatabase.NODES.contains(victim);
-            freeze(suite, database, victim, isNode);
+        long startedAt = System.nanoTime();
+        long lastReportedMinute = 0;
+        while (System.nanoTime() - startedAt < Duration.ofMinutes(minutes).toNanos()) {
+            String target = targets.get(random.nextInt(targets.size()));
+            boolean isNode = DistributedDatabase.NODES.contains(target);
+            freeze(suite, database, target, isNode);
             TimeUnit.MILLISECONDS.sleep(pause);
-            thaw(suite, database, victim, isNode);
-            TimeUnit.NANOSECONDS.sleep(BETWEEN_PAUSES.toNanos());
-            long minute = Duration.ofNanos(System.nanoTime() - begun).toMinutes();
-            if (minute > told) {
-                told = minute;
+            thaw(suite, database, target, isNode);
+            TimeUnit.NANOSECONDS.sleep(PAUSE_INTERVAL.toNanos());
+            long minute = Duration.ofNanos(System.nanoTime() - startedAt).toMinutes();
+            if (minute > lastReportedMinute) {
+                lastReportedMinute = minute;
                 System.out.println(
                         "after " + minute + " min: epoch " + database.control().epoch());
             }
         }
     }
 
-    private static void freeze(SpreadSuite suite, SpreadDatabase database, String victim, boolean isNode)
+    private static void freeze(DistributedSuite suite, DistributedDatabase database, String target, boolean isNode)
             throws IOException, InterruptedException {
         if (isNode) {
-            database.node(victim).freeze();
+            database.node(target).freeze();
         } else {
-            suite.freeze(victim);
+            suite.freeze(target);
         }
     }
 
-    private static void thaw(SpreadSuite suite, SpreadDatabase database, String victim, boolean isNode)
+    private static void thaw(DistributedSuite suite, DistributedDatabase database, String target, boolean isNode)
             throws IOException, InterruptedException {
         if (isNode) {
-            database.node(victim).thaw();
+            database.node(target).thaw();
         } else {
-            suite.thaw(victim);
+            suite.thaw(target);
         }
     }
 }

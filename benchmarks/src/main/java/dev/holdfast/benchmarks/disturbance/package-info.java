@@ -1,4 +1,4 @@
-/** Whether Holdfast leaves a primary alone that is only hard to reach. */
+/** Checks that Holdfast does not fail over a primary that is only slow to respond. */
 @NullMarked
 package dev.holdfast.benchmarks.disturbance;
 

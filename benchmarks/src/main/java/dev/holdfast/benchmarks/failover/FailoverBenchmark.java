@@ -1,12 +1,12 @@
 package dev.holdfast.benchmarks.failover;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.Programs;
-import dev.holdfast.benchmarks.Runs;
+import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.ExternalPrograms;
+import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.endtoend.DatabaseControl.Durability;
-import dev.holdfast.endtoend.LedgerTraffic;
 import dev.holdfast.endtoend.NetworkNamespace;
+import dev.holdfast.endtoend.WriteTraffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,40 +19,38 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Strikes the primary of a real PostgreSQL cluster of three, again and again, with the faults in rotation, under four writers
- * through the gateway and a session on each server from before the fault. Everything has its default settings, but for what
- * async durability is asked to bear.
+ * Injects each fault in turn into the primary of a real three-node PostgreSQL cluster. Four writers connect through the
+ * gateway, and one session on each server is opened before the fault. Uses default settings, except for the loss that
+ * async durability tolerates.
  */
 @Command(
         name = "failover.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description =
-                "How long a PostgreSQL cluster takes no writes when its primary is lost, and whether a row is lost.")
+        description = "Measures the write outage and data loss of a PostgreSQL cluster when its primary fails.")
 final class FailoverBenchmark extends Benchmark {
 
     private static final Duration WARM_UP = Duration.ofSeconds(2);
 
-    private static final Duration AFTERWARDS = Duration.ofSeconds(1);
+    private static final Duration COOL_DOWN = Duration.ofSeconds(1);
 
-    /** Beyond that something is broken. */
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    /** A wait longer than this indicates a defect. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Option(
             names = "--faults",
             paramLabel = "FAULT",
             split = ",",
             defaultValue = "crash,postmaster,freeze,partition,switchover",
-            description = "Which, separated by commas (default: ${DEFAULT-VALUE}).")
+            description = "Comma-separated faults to inject (default: ${DEFAULT-VALUE}).")
     private List<Fault> faults = List.of();
 
     @Option(
             names = "--durability",
             paramLabel = "KIND",
             defaultValue = "quorum",
-            description =
-                    "quorum, in which nothing may be lost, or async, in which what is reported as lost has to be what was"
-                            + " lost (default: ${DEFAULT-VALUE}).")
+            description = "quorum (no data loss allowed) or async (the reported loss must equal the actual loss)"
+                    + " (default: ${DEFAULT-VALUE}).")
     private Durability durability = Durability.QUORUM;
 
     @Option(
@@ -66,18 +64,17 @@ final class FailoverBenchmark extends Benchmark {
             names = "--partition",
             paramLabel = "SECONDS",
             defaultValue = "20",
-            description = "How long a node stays cut off (default: ${DEFAULT-VALUE}).")
+            description = "How long a node stays partitioned (default: ${DEFAULT-VALUE}).")
     private int partitionSeconds;
 
     @Option(
             names = "--patroni",
-            description =
-                    "Also run Patroni on the same machine, in rotation, always with a synchronous standby. Needs Debian's"
-                            + " packages, and says which.")
+            description = "Also run Patroni on the same machine, alternating with Holdfast, with a synchronous standby."
+                    + " Requires Debian packages and lists any that are missing.")
     private boolean patroni;
 
     @Mixin
-    private Runs runs = new Runs(10);
+    private RunOptions runOptions = new RunOptions(10);
 
     private FailoverBenchmark() {}
 
@@ -86,64 +83,67 @@ final class FailoverBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
-        return NetworkNamespace.obstacle().or(() -> patroni ? Patroni.obstacle() : Optional.empty());
+    protected Optional<String> missingPrerequisite() {
+        return NetworkNamespace.unavailableReason()
+                .or(() -> patroni ? PatroniCluster.missingPrerequisite() : Optional.empty());
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
-        List<FailoverRun> done = new ArrayList<>();
+    protected BenchmarkResult measure(Path data) throws Exception {
+        List<FailoverRun> completed = new ArrayList<>();
         int failed = 0;
-        try (Contender holdfast = Holdfast.start(data.resolve("holdfast"), durability);
-                @Nullable Contender peer = patroni ? Patroni.start(data.resolve("patroni")) : null) {
-            List<Contender> contenders = peer == null ? List.of(holdfast) : List.of(holdfast, peer);
-            for (int round = 1; round <= runs.count(); round++) {
+        try (ClusterUnderTest holdfast = HoldfastCluster.start(data.resolve("holdfast"), durability);
+                @Nullable ClusterUnderTest peer = patroni ? PatroniCluster.start(data.resolve("patroni")) : null) {
+            List<ClusterUnderTest> clusters = peer == null ? List.of(holdfast) : List.of(holdfast, peer);
+            for (int round = 1; round <= runOptions.runs(); round++) {
                 for (Fault fault : faults) {
-                    for (Contender contender : contenders) {
-                        String which = round + "/" + runs.count() + " ";
+                    for (ClusterUnderTest cluster : clusters) {
+                        String progress = round + "/" + runOptions.runs() + " ";
                         try {
-                            FailoverRun run = run(contender, fault);
-                            System.out.println(which + run);
-                            done.add(run);
+                            FailoverRun run = run(cluster, fault);
+                            System.out.println(progress + run);
+                            completed.add(run);
                         } catch (InterruptedException e) {
                             throw e;
                         } catch (Exception e) {
-                            // The others still tell something.
-                            System.out.println(which + contender.name() + ", " + fault + " failed: " + e);
+                            // The remaining runs are still useful.
+                            System.out.println(progress + cluster.name() + ", " + fault + " failed: " + e);
                             failed++;
                         }
                     }
                 }
             }
         }
-        FailoverSummary summary = new FailoverSummary(done, failed, durability);
-        return new Conclusion(
+        FailoverSummary summary = new FailoverSummary(completed, failed, durability);
+        return new BenchmarkResult(
                 summary.table(),
-                patroni ? List.of(Programs.version("Patroni", Patroni.PATRONI.toString(), "--version")) : List.of(),
-                summary.figures(),
-                summary.hasHeld());
+                patroni
+                        ? List.of(ExternalPrograms.version("Patroni", PatroniCluster.PATRONI.toString(), "--version"))
+                        : List.of(),
+                summary.resultLine(),
+                summary.hasPassed());
     }
 
-    private FailoverRun run(Contender database, Fault fault) throws Exception {
-        database.awaitWhole(LIMIT);
+    private FailoverRun run(ClusterUnderTest database, Fault fault) throws Exception {
+        database.awaitRecovered(TIMEOUT);
         database.prepare();
         String primary = database.primary();
-        long server = database.node(primary).serverProcess().orElseThrow();
-        try (LedgerTraffic traffic = new LedgerTraffic(database.target())) {
+        long postmasterPid = database.node(primary).postmasterPid().orElseThrow();
+        try (WriteTraffic traffic = new WriteTraffic(database.target())) {
             traffic.start();
             TimeUnit.NANOSECONDS.sleep(WARM_UP.toNanos());
             Fault.Timing timing =
                     new Fault.Timing(Duration.ofSeconds(freezeSeconds), Duration.ofSeconds(partitionSeconds));
-            fault.strike(database, primary);
+            fault.inject(database, primary);
             try {
-                database.awaitReplaced(primary, server, LIMIT);
+                database.awaitNewPrimary(primary, postmasterPid, TIMEOUT);
             } finally {
-                fault.repair(database, primary, timing); // For the next run too, when this one fails.
+                fault.repair(database, primary, timing); // Also on failure, so that the next run can start.
             }
-            database.awaitWhole(LIMIT);
-            Duration whole = timing.sinceRepair();
-            TimeUnit.NANOSECONDS.sleep(AFTERWARDS.toNanos());
-            return new FailoverRun(database.name(), fault, traffic.finish(), whole, database.account());
+            database.awaitRecovered(TIMEOUT);
+            Duration recoveryTime = timing.sinceRepair();
+            TimeUnit.NANOSECONDS.sleep(COOL_DOWN.toNanos());
+            return new FailoverRun(database.name(), fault, traffic.finish(), recoveryTime, database.selfReport());
         }
     }
 }

@@ -1,42 +1,43 @@
 package dev.holdfast.benchmarks.failover;
 
 import dev.holdfast.endtoend.DatabaseControl.Durability;
-import dev.holdfast.endtoend.LedgerTraffic;
+import dev.holdfast.endtoend.WriteTraffic;
 import java.time.Duration;
 
 /**
- * What one fault led to.
+ * The result of injecting one fault.
  *
- * @param contender whose cluster it was
- * @param whole from the repair until the node followed again and was counted on
+ * @param system the name of the HA system
+ * @param recoveryTime the time from the repair until the node was a fully recovered standby
  */
-record FailoverRun(String contender, Fault fault, LedgerTraffic.Result traffic, Duration whole, Account account) {
+record FailoverRun(
+        String system, Fault fault, WriteTraffic.Result traffic, Duration recoveryTime, SelfReport selfReport) {
 
-    /** Whether nothing has happened that the durability rules out. */
-    boolean hasHeld(Durability durability) {
+    /** Returns whether the guarantees of the durability mode were met. */
+    boolean hasPassed(Durability durability) {
         return switch (durability) {
             case QUORUM -> traffic.lost().isEmpty() && traffic.splitBrain().isEmpty();
-            // A machine that thaws may answer in the moment before the watchdog of its lease runs.
+            // A thawed host may acknowledge a write just before its lease watchdog runs.
             case ASYNC ->
                 isLossReported()
                         && (fault == Fault.FREEZE || traffic.splitBrain().isEmpty());
         };
     }
 
-    /** Whether the contender tells of the loss that the writers have counted. */
+    /** Returns whether the reported loss equals the loss that the writers counted. */
     private boolean isLossReported() {
-        return account.loss().filter(loss -> loss.isWhatWasCounted(traffic)).isPresent();
+        return selfReport.loss().filter(loss -> loss.isConsistentWith(traffic)).isPresent();
     }
 
     @Override
     public String toString() {
-        return "%s, %s: %s; %swhole %d ms after the repair; %s"
+        return "%s, %s: %s; %srecovered %d ms after the repair; %s"
                 .formatted(
-                        contender,
+                        system,
                         fault,
                         traffic,
-                        account.loss().map(loss -> loss + "; ").orElse(""),
-                        whole.toMillis(),
-                        account.phases());
+                        selfReport.loss().map(loss -> loss + "; ").orElse(""),
+                        recoveryTime.toMillis(),
+                        selfReport.phases());
     }
 }

@@ -1,19 +1,19 @@
 package dev.holdfast.benchmarks.failover;
 
-import dev.holdfast.benchmarks.Figures;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.Median;
+import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.endtoend.DatabaseControl.Durability;
-import dev.holdfast.endtoend.ReportedLoss;
+import dev.holdfast.endtoend.ReportedDataLoss;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * All runs in numbers.
+ * Aggregates all runs.
  *
- * @param failed how many came to no end, of whichever contender; the others are in {@code runs}
- * @param durability of Holdfast's cluster
+ * @param failed the number of runs, of any system, that did not complete; the others are in {@code runs}
+ * @param durability the durability mode of the Holdfast cluster
  */
 record FailoverSummary(List<FailoverRun> runs, int failed, Durability durability) {
 
@@ -21,82 +21,83 @@ record FailoverSummary(List<FailoverRun> runs, int failed, Durability durability
         runs = List.copyOf(runs);
     }
 
-    /** One row for each fault that was run, of each contender. */
+    /** Returns a table with one row per system and fault. */
     MarkdownTable table() {
         MarkdownTable table = new MarkdownTable(
                 "",
                 "Fault",
                 "Runs",
                 "Outage",
-                "Least and most",
-                "Whole",
+                "Min to max",
+                "Recovery",
                 "Lost rows",
                 "Reported as lost",
-                "Rows of two primaries",
+                "Split-brain rows",
                 "Rows with a warning");
-        forEach((contender, fault, of) -> {
-            long[] outages = sorted(of, FailoverSummary::outage);
+        forEachGroup((system, fault, groupRuns) -> {
+            long[] outages = sorted(groupRuns, FailoverSummary::outage);
             table.row(
-                    contender,
+                    system,
                     fault,
-                    of.size(),
+                    groupRuns.size(),
                     "%,d ms".formatted(Median.of(Arrays.stream(outages))),
                     "%,d to %,d ms".formatted(outages[0], outages[outages.length - 1]),
                     "%,d ms"
-                            .formatted(Median.of(
-                                    of.stream().mapToLong(run -> run.whole().toMillis()))),
-                    lost(of),
-                    of.getFirst().account().loss().isPresent() ? reported(of) : "–",
-                    splitBrain(of),
-                    warned(of));
+                            .formatted(Median.of(groupRuns.stream()
+                                    .mapToLong(run -> run.recoveryTime().toMillis()))),
+                    lost(groupRuns),
+                    groupRuns.getFirst().selfReport().loss().isPresent() ? reported(groupRuns) : "–",
+                    splitBrain(groupRuns),
+                    warned(groupRuns));
         });
         return table;
     }
 
-    /** Times are in milliseconds; those of others than Holdfast begin with their name. */
-    Figures figures() {
-        Figures figures = new Figures();
-        forEach((contender, fault, of) -> {
-            String prefix = (contender.equals(Holdfast.NAME) ? "" : contender + "_") + fault;
-            figures.add(prefix + "_outage_ms", Median.of(of.stream().mapToLong(FailoverSummary::outage)));
-            figures.add(
-                    prefix + "_whole_ms",
-                    Median.of(of.stream().mapToLong(run -> run.whole().toMillis())));
+    /** Returns the result line. Times are in milliseconds, and keys of other systems are prefixed with their name. */
+    ResultLine resultLine() {
+        ResultLine resultLine = new ResultLine();
+        forEachGroup((system, fault, groupRuns) -> {
+            String prefix = (system.equals(HoldfastCluster.NAME) ? "" : system + "_") + fault;
+            resultLine.add(prefix + "_outage_ms", Median.of(groupRuns.stream().mapToLong(FailoverSummary::outage)));
+            resultLine.add(
+                    prefix + "_recovery_ms",
+                    Median.of(groupRuns.stream()
+                            .mapToLong(run -> run.recoveryTime().toMillis())));
         });
-        List<FailoverRun> own = own();
-        return figures.add("runs", own.size())
+        List<FailoverRun> holdfastRuns = holdfastRuns();
+        return resultLine
+                .add("runs", holdfastRuns.size())
                 .add("failed", failed)
-                .add("acknowledged", sum(own, run -> run.traffic().acknowledged()))
-                .add("lost", lost(own))
-                .add("reported_lost", reported(own))
-                .add("split_brain", splitBrain(own))
-                .add("warned", warned(own));
+                .add("acknowledged", sum(holdfastRuns, run -> run.traffic().acknowledged()))
+                .add("lost", lost(holdfastRuns))
+                .add("reported_lost", reported(holdfastRuns))
+                .add("split_brain", splitBrain(holdfastRuns))
+                .add("warned", warned(holdfastRuns));
     }
 
-    /** Whether each run came to its end, and Holdfast's cluster kept what its durability promises. */
-    boolean hasHeld() {
-        return failed == 0 && own().stream().allMatch(run -> run.hasHeld(durability));
+    /** Returns whether every run completed and the Holdfast cluster met its durability guarantees. */
+    boolean hasPassed() {
+        return failed == 0 && holdfastRuns().stream().allMatch(run -> run.hasPassed(durability));
     }
 
-    private List<FailoverRun> own() {
+    private List<FailoverRun> holdfastRuns() {
         return runs.stream()
-                .filter(run -> run.contender().equals(Holdfast.NAME))
+                .filter(run -> run.system().equals(HoldfastCluster.NAME))
                 .toList();
     }
 
-    private interface Group {
-        void take(String contender, Fault fault, List<FailoverRun> of);
+    private interface GroupConsumer {
+        void accept(String system, Fault fault, List<FailoverRun> groupRuns);
     }
 
-    private void forEach(Group group) {
-        for (String contender :
-                runs.stream().map(FailoverRun::contender).distinct().toList()) {
+    private void forEachGroup(GroupConsumer consumer) {
+        for (String system : runs.stream().map(FailoverRun::system).distinct().toList()) {
             for (Fault fault : Fault.values()) {
-                List<FailoverRun> of = runs.stream()
-                        .filter(run -> run.contender().equals(contender) && run.fault() == fault)
+                List<FailoverRun> groupRuns = runs.stream()
+                        .filter(run -> run.system().equals(system) && run.fault() == fault)
                         .toList();
-                if (!of.isEmpty()) {
-                    group.take(contender, fault, of);
+                if (!groupRuns.isEmpty()) {
+                    consumer.accept(system, fault, groupRuns);
                 }
             }
         }
@@ -109,11 +110,14 @@ record FailoverSummary(List<FailoverRun> runs, int failed, Durability durability
     private static long reported(List<FailoverRun> runs) {
         return sum(
                 runs,
-                run -> run.account().loss().map(ReportedLoss::transactions).orElse(0L));
+                run -> run.selfReport()
+                        .loss()
+                        .map(ReportedDataLoss::transactions)
+                        .orElse(0L));
     }
 
     private static long warned(List<FailoverRun> runs) {
-        return sum(runs, run -> run.traffic().warned());
+        return sum(runs, run -> run.traffic().warnings());
     }
 
     private static long splitBrain(List<FailoverRun> runs) {
@@ -121,7 +125,7 @@ record FailoverSummary(List<FailoverRun> runs, int failed, Durability durability
     }
 
     private static long outage(FailoverRun run) {
-        return run.traffic().longestSilence().toMillis();
+        return run.traffic().longestWriteOutage().toMillis();
     }
 
     private static long[] sorted(List<FailoverRun> runs, ToLongFunction<FailoverRun> value) {

@@ -4,99 +4,98 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** What is done to a primary, and how it is undone once another has taken over. */
+/** A fault to inject into the primary, and its repair after the failover. */
 enum Fault {
-    /** Agent, postmaster and its children are killed; the agent is started again after a while. */
+    /** Kills the agent, the postmaster and its children. The agent is restarted after a delay. */
     CRASH {
         @Override
-        void strike(Contender database, String primary) throws Exception {
+        void inject(ClusterUnderTest database, String primary) throws Exception {
             database.node(primary).crash();
         }
 
         @Override
-        void repair(Contender database, String primary, Timing timing) throws Exception {
-            timing.sleep(AWAY);
-            timing.repaired();
-            database.repair(primary);
+        void repair(ClusterUnderTest database, String primary, Timing timing) throws Exception {
+            timing.sleep(CRASH_DOWNTIME);
+            timing.markRepaired();
+            database.restartNode(primary);
         }
     },
 
-    /** The postmaster alone is killed; its agent lives and has to see to it. */
+    /** Kills only the postmaster. The agent keeps running and must handle the failure. */
     POSTMASTER {
         @Override
-        void strike(Contender database, String primary) throws Exception {
+        void inject(ClusterUnderTest database, String primary) throws Exception {
             database.node(primary).killPostmaster();
         }
 
         @Override
-        void repair(Contender database, String primary, Timing timing) {
-            timing.repaired();
+        void repair(ClusterUnderTest database, String primary, Timing timing) {
+            timing.markRepaired();
         }
     },
 
-    /** Every process of the node is stopped where it is, for a while, and then goes on as if nothing had been. */
+    /** Suspends every process of the node and resumes them later. */
     FREEZE {
         @Override
-        void strike(Contender database, String primary) throws Exception {
+        void inject(ClusterUnderTest database, String primary) throws Exception {
             database.node(primary).freeze();
         }
 
         @Override
-        void repair(Contender database, String primary, Timing timing) throws Exception {
-            timing.sleep(timing.freeze());
-            timing.repaired();
+        void repair(ClusterUnderTest database, String primary, Timing timing) throws Exception {
+            timing.sleep(timing.remainingFreeze());
+            timing.markRepaired();
             database.node(primary).thaw();
         }
     },
 
-    /** Nobody reaches the node any more, and it reaches nobody. */
+    /** Blocks all network traffic to and from the node. */
     PARTITION {
         @Override
-        void strike(Contender database, String primary) throws Exception {
-            database.network(primary).cut();
+        void inject(ClusterUnderTest database, String primary) throws Exception {
+            database.network(primary).partition();
         }
 
         @Override
-        void repair(Contender database, String primary, Timing timing) throws Exception {
-            timing.sleep(timing.partition());
-            timing.repaired();
-            database.network(primary).join();
+        void repair(ClusterUnderTest database, String primary, Timing timing) throws Exception {
+            timing.sleep(timing.remainingPartition());
+            timing.markRepaired();
+            database.network(primary).heal();
         }
     },
 
-    /** An operator asks another node to take over. */
+    /** Requests a switchover, as an operator would. */
     SWITCHOVER {
         @Override
-        void strike(Contender database, String primary) throws Exception {
+        void inject(ClusterUnderTest database, String primary) throws Exception {
             database.switchover();
         }
 
         @Override
-        void repair(Contender database, String primary, Timing timing) {
-            timing.repaired();
+        void repair(ClusterUnderTest database, String primary, Timing timing) {
+            timing.markRepaired();
         }
     };
 
-    /** How long a crashed machine takes to come back. */
-    private static final Duration AWAY = Duration.ofSeconds(5);
+    private static final Duration CRASH_DOWNTIME = Duration.ofSeconds(5);
 
-    abstract void strike(Contender database, String primary) throws Exception;
+    abstract void inject(ClusterUnderTest database, String primary) throws Exception;
 
-    /** Called when another node has become primary. Tells the timing when the node could begin to come back. */
-    abstract void repair(Contender database, String primary, Timing timing) throws Exception;
+    /** Repairs the fault after another node has become primary, and records the time of the repair. */
+    abstract void repair(ClusterUnderTest database, String primary, Timing timing) throws Exception;
 
-    /** As it is asked for, and told. */
+    /** Returns the name used on the command line and in the output. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Of one run. */
+    /** The timing of one run. */
     static final class Timing {
 
         private final Duration freeze;
         private final Duration partition;
-        private final long struckAt = System.nanoTime();
+        private final long injectedAt = System.nanoTime();
         private long repairedAt;
 
         Timing(Duration freeze, Duration partition) {
@@ -104,20 +103,20 @@ enum Fault {
             this.partition = partition;
         }
 
-        /** From the strike on. */
-        Duration freeze() {
-            return freeze.minusNanos(System.nanoTime() - struckAt);
+        /** Returns the remaining freeze time, counted from the injection of the fault. */
+        Duration remainingFreeze() {
+            return freeze.minusNanos(System.nanoTime() - injectedAt);
         }
 
-        Duration partition() {
-            return partition.minusNanos(System.nanoTime() - struckAt);
+        Duration remainingPartition() {
+            return partition.minusNanos(System.nanoTime() - injectedAt);
         }
 
         void sleep(Duration duration) throws InterruptedException {
             TimeUnit.NANOSECONDS.sleep(duration.toNanos());
         }
 
-        void repaired() {
+        void markRepaired() {
             repairedAt = System.nanoTime();
         }
 

@@ -1,4 +1,4 @@
-/** How long a PostgreSQL cluster takes no writes when its primary is lost, and what is lost with it. */
+/** Measures the write outage and data loss of a PostgreSQL cluster when its primary fails. */
 @NullMarked
 package dev.holdfast.benchmarks.failover;
 

@@ -3,12 +3,12 @@ package dev.holdfast.benchmarks.gateway;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.MeasuringTime;
-import dev.holdfast.benchmarks.Runs;
+import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.DurationOptions;
+import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.benchmarks.Wrk;
-import dev.holdfast.benchmarks.proxy.PeerProxy;
-import dev.holdfast.benchmarks.proxy.Peers;
+import dev.holdfast.benchmarks.proxy.ComparedProducts;
+import dev.holdfast.benchmarks.proxy.ProxyProcess;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.service.Services;
@@ -25,12 +25,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** As many requests as each proxy can take, in turn, with the same four nodes behind them. */
+/** Saturates each proxy in turn, with the same four backend nodes. */
 @Command(
         name = "gateway.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "What a request costs Holdfast's gateway, Spring Cloud Gateway, HAProxy and nginx.")
+        description = "Measures the per-request cost of the Holdfast gateway, Spring Cloud Gateway, HAProxy and nginx.")
 final class GatewayBenchmark extends Benchmark {
 
     private static final int NODES = 4;
@@ -39,33 +39,34 @@ final class GatewayBenchmark extends Benchmark {
 
     private static final int SHORT_WARM_UP_SECONDS = 2;
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     @Option(
             names = "--connections",
             paramLabel = "N",
             defaultValue = "64",
-            description = "How many users send one request after the other (default: ${DEFAULT-VALUE}).")
+            description = "Number of concurrent client connections (default: ${DEFAULT-VALUE}).")
     private int connections;
 
     @Option(
             names = "--only",
             paramLabel = "PATTERN",
             defaultValue = ".*",
-            description = "Beside Holdfast those whose names match this regular expression (default: all).")
+            description =
+                    "Compare Holdfast only with proxies whose names match this regular expression (default: all).")
     private String only = ".*";
 
     @Option(
             names = "--global",
             description =
-                    "Instead of the others, what a global gateway takes for the same requests as the regional ones of two regions.")
+                    "Compare a global gateway with the regional gateways of two regions, instead of with other proxies.")
     private boolean global;
 
     @Mixin
-    private Runs runs = new Runs(5);
+    private RunOptions runOptions = new RunOptions(5);
 
     @Mixin
-    private MeasuringTime time = new MeasuringTime(8, 60);
+    private DurationOptions durations = new DurationOptions(8, 60);
 
     private GatewayBenchmark() {}
 
@@ -74,112 +75,118 @@ final class GatewayBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
-        return PeerProxy.obstacle().or(Wrk::obstacle);
+    protected Optional<String> missingPrerequisite() {
+        return ProxyProcess.missingProxies().or(Wrk::missingPrerequisite);
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
+    protected BenchmarkResult measure(Path data) throws Exception {
         List<String> nodes = Stream.generate(() -> "127.0.0.1:" + FreePort.find())
                 .limit(NODES)
                 .toList();
-        return global ? measureTiers(data, nodes) : measureOthers(data, nodes);
+        return global ? measureTiers(data, nodes) : compareProxies(data, nodes);
     }
 
-    private Conclusion measureTiers(Path data, List<String> nodes) throws Exception {
-        try (PeerProxy _ = PeerProxy.servers(data, nodes);
+    private BenchmarkResult measureTiers(Path data, List<String> nodes) throws Exception {
+        try (ProxyProcess _ = ProxyProcess.backendServers(data, nodes);
                 RunningQuickstart quickstart = RunningQuickstart.start(
                         data.resolve("holdfast"), RunningQuickstart.freePorts(), "--no-database", "--regions", "2")) {
             declare(quickstart, nodes, List.of("east", "west"));
-            Contender global = new Contender(
-                    Contender.GLOBAL,
+            LoadTarget global = new LoadTarget(
+                    LoadTarget.GLOBAL,
                     quickstart.gateway(),
                     ProcessHandle.of(quickstart.pid(Services.GATEWAY).orElseThrow()));
-            List<Contender> regional = new ArrayList<>();
+            List<LoadTarget> regional = new ArrayList<>();
             for (String region : List.of("east", "west")) {
-                regional.add(new Contender(
+                regional.add(new LoadTarget(
                         region,
                         "",
                         ProcessHandle.of(quickstart.pid(Layout.gateway(region)).orElseThrow())));
             }
-            System.out.println("warming up, " + measure(global, time.warmUpSeconds()));
-            List<Measurement> done = new ArrayList<>();
-            for (int round = 1; round <= runs.count(); round++) {
-                Duration before = processorTime(regional);
-                Measurement besides = measure(global, time.seconds());
-                done.add(new Measurement(
-                        Contender.HOLDFAST,
-                        besides.result(),
-                        processorTime(regional).minus(before)));
-                done.add(besides);
-                System.out.println(round + "/" + runs.count() + " " + done.get(done.size() - 2) + "; " + besides);
+            System.out.println("warming up, " + measure(global, durations.warmUpSeconds()));
+            List<Measurement> measurements = new ArrayList<>();
+            for (int round = 1; round <= runOptions.runs(); round++) {
+                Duration before = cpuTime(regional);
+                Measurement globalMeasurement = measure(global, durations.seconds());
+                measurements.add(new Measurement(
+                        LoadTarget.HOLDFAST,
+                        globalMeasurement.result(),
+                        cpuTime(regional).minus(before)));
+                measurements.add(globalMeasurement);
+                System.out.println(round + "/" + runOptions.runs() + " " + measurements.get(measurements.size() - 2)
+                        + "; " + globalMeasurement);
             }
-            GatewaySummary summary = new GatewaySummary(done);
-            return new Conclusion(summary.table(), List.of(), summary.figures());
+            GatewaySummary summary = new GatewaySummary(measurements);
+            return new BenchmarkResult(summary.table(), List.of(), summary.resultLine());
         }
     }
 
-    private static Duration processorTime(List<Contender> contenders) {
-        return contenders.stream().map(Contender::processorTime).reduce(Duration.ZERO, Duration::plus);
+    private static Duration cpuTime(List<LoadTarget> targets) {
+        return targets.stream().map(LoadTarget::cpuTime).reduce(Duration.ZERO, Duration::plus);
     }
 
-    private Conclusion measureOthers(Path data, List<String> nodes) throws Exception {
+    private BenchmarkResult compareProxies(Path data, List<String> nodes) throws Exception {
         List<String> jvmOptions = Services.jvmOptions(Services.GATEWAY);
-        try (PeerProxy servers = PeerProxy.servers(data, nodes);
+        try (ProxyProcess servers = ProxyProcess.backendServers(data, nodes);
                 RunningQuickstart quickstart = RunningQuickstart.start(
                         data.resolve("holdfast"), RunningQuickstart.freePorts(), "--no-database");
-                PeerProxy spring = PeerProxy.springCloudGateway(data, nodes, PeerProxy.Features.ALL, jvmOptions);
-                PeerProxy route = PeerProxy.springCloudGateway(data, nodes, PeerProxy.Features.NONE, jvmOptions);
-                PeerProxy haproxy = PeerProxy.haproxy(data, nodes);
-                PeerProxy nginx = PeerProxy.nginx(data, nodes)) {
+                ProxyProcess spring =
+                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.ALL, jvmOptions);
+                ProxyProcess route =
+                        ProxyProcess.springCloudGateway(data, nodes, ProxyProcess.Features.NONE, jvmOptions);
+                ProxyProcess haproxy = ProxyProcess.haproxy(data, nodes);
+                ProxyProcess nginx = ProxyProcess.nginx(data, nodes)) {
             declare(quickstart, nodes, List.of("local"));
-            List<Contender> contenders = new ArrayList<>();
-            contenders.add(new Contender(
-                    Contender.HOLDFAST,
+            List<LoadTarget> targets = new ArrayList<>();
+            targets.add(new LoadTarget(
+                    LoadTarget.HOLDFAST,
                     quickstart.gateway(),
                     ProcessHandle.of(quickstart.pid(Services.GATEWAY).orElseThrow())));
             Stream.of(spring, route, haproxy, nginx)
-                    .map(peer -> new Contender(
+                    .map(peer -> new LoadTarget(
                             peer.name(), peer.url(), Optional.of(peer.process().toHandle())))
-                    .forEach(contenders::add);
-            contenders.add(new Contender(Contender.DIRECT, servers.url(), Optional.empty()));
-            contenders.removeIf(each ->
-                    !each.name().equals(Contender.HOLDFAST) && !each.name().matches(only));
-            return measure(contenders, Peers.proxies());
+                    .forEach(targets::add);
+            targets.add(new LoadTarget(LoadTarget.DIRECT, servers.url(), Optional.empty()));
+            targets.removeIf(each ->
+                    !each.name().equals(LoadTarget.HOLDFAST) && !each.name().matches(only));
+            return measure(targets, ComparedProducts.proxyVersions());
         }
     }
 
-    private Conclusion measure(List<Contender> contenders, List<String> compared)
+    private BenchmarkResult measure(List<LoadTarget> targets, List<String> comparedProducts)
             throws IOException, InterruptedException {
-        List<Measurement> done = new ArrayList<>();
-        for (Contender contender : contenders) {
-            int before = contender.compilesAsItGoes() ? time.warmUpSeconds() : SHORT_WARM_UP_SECONDS;
-            System.out.println("warming up, " + measure(contender, before));
+        List<Measurement> measurements = new ArrayList<>();
+        for (LoadTarget target : targets) {
+            int before = target.isJvm() ? durations.warmUpSeconds() : SHORT_WARM_UP_SECONDS;
+            System.out.println("warming up, " + measure(target, before));
         }
-        for (int round = 1; round <= runs.count(); round++) {
-            for (Contender contender : contenders) {
-                Measurement measured = measure(contender, time.seconds());
-                System.out.println(round + "/" + runs.count() + " " + measured);
-                done.add(measured);
+        for (int round = 1; round <= runOptions.runs(); round++) {
+            for (LoadTarget target : targets) {
+                Measurement measured = measure(target, durations.seconds());
+                System.out.println(round + "/" + runOptions.runs() + " " + measured);
+                measurements.add(measured);
             }
         }
-        GatewaySummary summary = new GatewaySummary(done);
-        return new Conclusion(summary.table(), compared, summary.figures());
+        GatewaySummary summary = new GatewaySummary(measurements);
+        return new BenchmarkResult(summary.table(), comparedProducts, summary.resultLine());
     }
 
-    /** As a user would, with every setting left at its default; in several regions each gateway keeps to its own. */
+    /**
+     * Declares the cluster through the API with default settings. With several regions, each gateway routes only to its
+     * local region.
+     */
     private static void declare(RunningQuickstart quickstart, List<String> nodes, List<String> regions)
             throws IOException, InterruptedException {
-        String members = nodes.stream()
+        String nodesJson = nodes.stream()
                 .map(node -> """
                         {"id": "bench-%s", "region": "%s", "zone": "a", "address": "%s"}""".formatted(
                                 node.replaceAll(".*:", ""), regions.get(nodes.indexOf(node) % regions.size()), node))
                 .collect(Collectors.joining(", "));
         quickstart.control().put("/api/v1/clusters/bench", """
                 {"routes": [{"pathPrefix": "%s"}], "balancing": {"regions": {"policy": "%s"}}, "nodes": [%s]}""".formatted(
-                        PATH, regions.size() > 1 ? "OWN" : "WEIGHTED", members));
-        await("all nodes take traffic")
-                .atMost(START_LIMIT)
+                        PATH, regions.size() > 1 ? "LOCAL" : "WEIGHTED", nodesJson));
+        await("all nodes receive traffic")
+                .atMost(START_TIMEOUT)
                 .until(() -> quickstart
                         .control()
                         .get("/api/v1/clusters/bench")
@@ -188,10 +195,9 @@ final class GatewayBenchmark extends Benchmark {
                         .allMatch(node -> node.path("takesTraffic").asBoolean()));
     }
 
-    private Measurement measure(Contender contender, int forSeconds) throws IOException, InterruptedException {
-        Duration before = contender.processorTime();
-        Wrk.Result result = Wrk.run(contender.url() + PATH, connections, forSeconds);
-        return new Measurement(
-                contender.name(), result, contender.processorTime().minus(before));
+    private Measurement measure(LoadTarget target, int seconds) throws IOException, InterruptedException {
+        Duration before = target.cpuTime();
+        Wrk.Result result = Wrk.run(target.url() + PATH, connections, seconds);
+        return new Measurement(target.name(), result, target.cpuTime().minus(before));
     }
 }

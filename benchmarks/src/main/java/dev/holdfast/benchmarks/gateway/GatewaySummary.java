@@ -1,76 +1,80 @@
 package dev.holdfast.benchmarks.gateway;
 
-import dev.holdfast.benchmarks.Figures;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.Median;
-import dev.holdfast.benchmarks.proxy.Peers;
+import dev.holdfast.benchmarks.ResultLine;
+import dev.holdfast.benchmarks.proxy.ComparedProducts;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** The medians of all measurements. */
+/** Aggregates all measurements as medians. */
 record GatewaySummary(List<Measurement> measurements) {
 
     GatewaySummary {
         measurements = List.copyOf(measurements);
     }
 
-    private long median(String contender, ToLongFunction<Measurement> of) {
+    private long median(String target, ToLongFunction<Measurement> metric) {
         return Median.of(measurements.stream()
-                .filter(each -> each.contender().equals(contender))
-                .mapToLong(of));
+                .filter(each -> each.target().equals(target))
+                .mapToLong(metric));
     }
 
-    private List<String> contenders() {
-        return measurements.stream().map(Measurement::contender).distinct().toList();
+    private List<String> targets() {
+        return measurements.stream().map(Measurement::target).distinct().toList();
     }
 
-    private double cost(String contender) {
-        return median(contender, Measurement::costOfRequest) / 1000.0;
+    private double cpuMicrosPerRequest(String target) {
+        return median(target, Measurement::cpuNanosPerRequest) / 1000.0;
     }
 
-    private long rate(String contender) {
-        return median(contender, each -> each.result().requestsPerSecond());
+    private long requestsPerSecond(String target) {
+        return median(target, each -> each.result().requestsPerSecond());
     }
 
-    private double p99(String contender) {
-        return median(contender, each -> each.result().p99().toNanos()) / 1e6;
+    private double p99(String target) {
+        return median(target, each -> each.result().p99().toNanos()) / 1e6;
     }
 
-    /** One row for each contender. */
+    /** Returns a table with one row per target. */
     MarkdownTable table() {
         MarkdownTable table = new MarkdownTable(
-                "", "Processor time a request", "Holdfast / this one", "Requests a second", "p99", "Failed");
-        for (String contender : contenders()) {
+                "", "CPU time per request", "Holdfast / this proxy", "Requests per second", "p99", "Failed");
+        for (String target : targets()) {
             long failed = measurements.stream()
-                    .filter(each -> each.contender().equals(contender))
+                    .filter(each -> each.target().equals(target))
                     .mapToLong(each -> each.result().failed())
                     .sum();
-            boolean direct = contender.equals(Contender.DIRECT);
+            boolean direct = target.equals(LoadTarget.DIRECT);
             table.row(
-                    Peers.title(contender),
-                    direct ? "" : "%.0f µs".formatted(cost(contender)),
-                    direct ? "" : "%.2f".formatted(cost(Contender.HOLDFAST) / cost(contender)),
-                    "%,d".formatted(rate(contender)),
-                    "%.1f ms".formatted(p99(contender)),
+                    ComparedProducts.displayName(target),
+                    direct ? "" : "%.0f µs".formatted(cpuMicrosPerRequest(target)),
+                    direct
+                            ? ""
+                            : "%.2f".formatted(cpuMicrosPerRequest(LoadTarget.HOLDFAST) / cpuMicrosPerRequest(target)),
+                    "%,d".formatted(requestsPerSecond(target)),
+                    "%.1f ms".formatted(p99(target)),
                     failed);
         }
         return table;
     }
 
-    /** The ratios are those of Holdfast to the others. */
-    Figures figures() {
-        Figures figures = new Figures();
-        for (String contender : contenders()) {
-            String prefix = contender.replace('-', '_');
-            figures.add(prefix + "_rps", rate(contender));
-            figures.add(prefix + "_p99_ms", p99(contender));
-            if (!contender.equals(Contender.DIRECT)) {
-                figures.add(prefix + "_cpu_us", cost(contender));
+    /** Returns the result line. Each ratio is Holdfast's value divided by that of the other proxy. */
+    ResultLine resultLine() {
+        ResultLine resultLine = new ResultLine();
+        for (String target : targets()) {
+            String prefix = target.replace('-', '_');
+            resultLine.add(prefix + "_rps", requestsPerSecond(target));
+            resultLine.add(prefix + "_p99_ms", p99(target));
+            if (!target.equals(LoadTarget.DIRECT)) {
+                resultLine.add(prefix + "_cpu_us", cpuMicrosPerRequest(target));
             }
-            if (!contender.equals(Contender.DIRECT) && !contender.equals(Contender.HOLDFAST)) {
-                figures.add("cpu_ratio_to_" + prefix, cost(Contender.HOLDFAST) / cost(contender));
+            if (!target.equals(LoadTarget.DIRECT) && !target.equals(LoadTarget.HOLDFAST)) {
+                resultLine.add(
+                        "cpu_ratio_to_" + prefix,
+                        cpuMicrosPerRequest(LoadTarget.HOLDFAST) / cpuMicrosPerRequest(target));
             }
         }
-        return figures;
+        return resultLine;
     }
 }

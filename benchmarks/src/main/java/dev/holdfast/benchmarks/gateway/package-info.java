@@ -1,4 +1,4 @@
-/** What a request costs a proxy. */
+/** Measures the per-request cost of proxies. */
 @NullMarked
 package dev.holdfast.benchmarks.gateway;
 

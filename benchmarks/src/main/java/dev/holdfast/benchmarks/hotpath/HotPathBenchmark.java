@@ -1,11 +1,11 @@
 package dev.holdfast.benchmarks.hotpath;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.Figures;
+import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.DurationOptions;
 import dev.holdfast.benchmarks.MarkdownTable;
-import dev.holdfast.benchmarks.MeasuringTime;
-import dev.holdfast.benchmarks.Runs;
+import dev.holdfast.benchmarks.ResultLine;
+import dev.holdfast.benchmarks.RunOptions;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -26,12 +26,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs all benchmarks of this package, each in a JVM of its own. */
+/** Runs all JMH benchmarks of this package, each in its own JVM. */
 @Command(
         name = "jmh.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "What single steps cost that are taken for each request or each check, in nanoseconds.")
+        description = "Measures the per-request and per-check hot paths, in nanoseconds.")
 final class HotPathBenchmark extends Benchmark {
 
     private static final Pattern CAPITAL = Pattern.compile("(\\p{Lu})");
@@ -42,14 +42,14 @@ final class HotPathBenchmark extends Benchmark {
             names = "--only",
             paramLabel = "PATTERN",
             defaultValue = ".*",
-            description = "Those whose names match this regular expression (default: all).")
+            description = "Run only benchmarks whose names match this regular expression (default: all).")
     private String only = ".*";
 
     @Mixin
-    private Runs runs = new Runs(5);
+    private RunOptions runOptions = new RunOptions(5);
 
     @Mixin
-    private MeasuringTime time = new MeasuringTime(1, 5);
+    private DurationOptions durations = new DurationOptions(1, 5);
 
     private HotPathBenchmark() {}
 
@@ -58,39 +58,39 @@ final class HotPathBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
+    protected Optional<String> missingPrerequisite() {
         return Optional.empty();
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
+    protected BenchmarkResult measure(Path data) throws Exception {
         Options options = new OptionsBuilder()
                 .include(Pattern.quote(HotPathBenchmark.class.getPackageName() + ".") + ".*\\.(?:" + only + ")$")
                 .mode(Mode.AverageTime)
                 .timeUnit(TimeUnit.NANOSECONDS)
                 .forks(1)
                 .warmupIterations(1)
-                .warmupTime(TimeValue.seconds(time.warmUpSeconds()))
-                .measurementIterations(runs.count())
-                .measurementTime(TimeValue.seconds(time.seconds()))
+                .warmupTime(TimeValue.seconds(durations.warmUpSeconds()))
+                .measurementIterations(runOptions.runs())
+                .measurementTime(TimeValue.seconds(durations.seconds()))
                 .resultFormat(ResultFormatType.JSON)
                 .result(data.resolve("jmh.json").toString())
                 .build();
         Collection<RunResult> results = new Runner(options).run();
-        MarkdownTable table = new MarkdownTable("", "Time", "Least and most");
-        Figures figures = new Figures();
+        MarkdownTable table = new MarkdownTable("", "Time", "Min to max");
+        ResultLine resultLine = new ResultLine();
         for (RunResult run : results) {
-            String step = inWords(run.getPrimaryResult());
+            String step = displayName(run.getPrimaryResult());
             Statistics times = run.getPrimaryResult().getStatistics();
-            // Not the mean: whatever else runs on the machine spoils some runs.
+            // Use the median rather than the mean, because other load on the machine distorts some runs.
             double median = times.getPercentile(MEDIAN);
             table.row(step, "%.0f ns".formatted(median), "%.0f to %.0f ns".formatted(times.getMin(), times.getMax()));
-            figures.add(step.replace(' ', '_') + "_ns", median);
+            resultLine.add(step.replace(' ', '_') + "_ns", median);
         }
-        return new Conclusion(table, List.of(), figures);
+        return new BenchmarkResult(table, List.of(), resultLine);
     }
 
-    private static String inWords(Result<?> result) {
+    private static String displayName(Result<?> result) {
         return CAPITAL.matcher(result.getLabel()).replaceAll(" $1").toLowerCase(Locale.ROOT);
     }
 }

@@ -1,4 +1,4 @@
-/** What single steps cost that are taken for each request or each check, by JMH. */
+/** JMH benchmarks of the per-request and per-check hot paths. */
 @NullMarked
 package dev.holdfast.benchmarks.hotpath;
 

@@ -4,42 +4,42 @@ import dev.holdfast.endtoend.Http;
 import dev.holdfast.endtoend.RunningQuickstart;
 import java.io.IOException;
 
-/** What happens to one of four nodes under load, or to all of them in turn. */
+/** A fault injected under load into one of four nodes, or into all of them in turn. */
 enum NodeFault {
-    /** The process dies at once. */
-    KILL("killed, and started again"),
-    /** The process stands still; its port still takes connections. */
-    FREEZE("frozen, and thawed"),
-    /** It answers everything but its health checks with 503. */
-    FAILING("answers 503, its checks excepted"),
-    /** Every node is restarted, one after another, as the contender has it done. */
-    RESTART("all restarted in turn");
+    /** The process is killed. */
+    KILL("killed and restarted"),
+    /** The process is suspended, but its port still accepts connections. */
+    FREEZE("frozen and thawed"),
+    /** The node responds with 503 to everything except health checks. */
+    FAILING("returns 503, passes health checks"),
+    /** All nodes are restarted one at a time, using the procedure of the proxy under test. */
+    RESTART("rolling restart");
 
     static final String NODE = "node-2";
 
-    private final String words;
+    private final String description;
 
-    NodeFault(String words) {
-        this.words = words;
+    NodeFault(String description) {
+        this.description = description;
     }
 
-    /** As a document has it. */
-    String inWords() {
-        return words;
+    /** Returns the label used in the results table. */
+    String description() {
+        return description;
     }
 
-    void strike(RunningQuickstart nodes, Contender contender) throws IOException, InterruptedException {
+    void inject(RunningQuickstart nodes, ProxyUnderTest proxy) throws IOException, InterruptedException {
         switch (this) {
             case KILL -> nodes.kill(NODE);
             case FREEZE -> nodes.freeze(NODE);
             case FAILING -> Http.post(nodes.node(NODE) + "/faults?status=503");
-            case RESTART -> contender.restartAll(nodes);
+            case RESTART -> proxy.restartAll(nodes);
         }
     }
 
     void repair(RunningQuickstart nodes) throws IOException, InterruptedException {
         switch (this) {
-            case KILL -> nodes.bringBack(NODE);
+            case KILL -> nodes.startProcess(NODE);
             case FREEZE -> nodes.thaw(NODE);
             case FAILING -> Http.post(nodes.node(NODE) + "/faults?status=none");
             case RESTART -> {}

@@ -3,11 +3,11 @@ package dev.holdfast.benchmarks.nodekill;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.MeasuringTime;
-import dev.holdfast.benchmarks.Runs;
-import dev.holdfast.benchmarks.proxy.PeerProxy;
-import dev.holdfast.benchmarks.proxy.Peers;
+import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.DurationOptions;
+import dev.holdfast.benchmarks.RunOptions;
+import dev.holdfast.benchmarks.proxy.ComparedProducts;
+import dev.holdfast.benchmarks.proxy.ProxyProcess;
 import dev.holdfast.endtoend.OpenLoopLoad;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.quickstart.node.SampleNodes;
@@ -25,36 +25,37 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Hurts one of four nodes under 300 requests a second that don't wait for one another, through each proxy in turn. All have the
- * same nodes behind them.
+ * Injects a fault into one of four nodes under an open-loop load of 300 requests per second, through each proxy in
+ * turn. All proxies use the same nodes.
  */
 @Command(
         name = "nodekill.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "What users see when a node fails, through Holdfast, HAProxy, nginx and Spring Cloud Gateway.")
+        description =
+                "Measures the client impact of a node failure with Holdfast, HAProxy, nginx and Spring Cloud Gateway.")
 final class NodeKillBenchmark extends Benchmark {
 
-    private static final Duration BEFORE = Duration.ofSeconds(3);
+    private static final Duration DELAY_BEFORE_FAULT = Duration.ofSeconds(3);
 
-    private static final Duration AFTERWARDS = Duration.ofSeconds(3);
+    private static final Duration COOL_DOWN = Duration.ofSeconds(3);
 
-    private static final Duration HEAL_LIMIT = Duration.ofMinutes(2);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
     @Option(
             names = "--faults",
             paramLabel = "FAULT",
             split = ",",
             defaultValue = "kill,freeze,failing,restart",
-            description = "Which, separated by commas (default: ${DEFAULT-VALUE}).")
+            description = "Comma-separated faults to inject (default: ${DEFAULT-VALUE}).")
     private List<NodeFault> faults = List.of();
 
     @Mixin
-    private Runs runs = new Runs(5);
+    private RunOptions runOptions = new RunOptions(5);
 
-    /** A node stays killed, frozen or failing for as long as a measurement lasts; there is some time before and after. */
+    /** A fault lasts for the measurement duration. The load also runs briefly before and after it. */
     @Mixin
-    private MeasuringTime time = new MeasuringTime(8, 20);
+    private DurationOptions durations = new DurationOptions(8, 20);
 
     private NodeKillBenchmark() {}
 
@@ -63,44 +64,47 @@ final class NodeKillBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
-        return PeerProxy.obstacle();
+    protected Optional<String> missingPrerequisite() {
+        return ProxyProcess.missingProxies();
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
-        List<NodeRun> done = new ArrayList<>();
+    protected BenchmarkResult measure(Path data) throws Exception {
+        List<NodeFaultRun> completed = new ArrayList<>();
         try (RunningQuickstart quickstart = RunningQuickstart.start(
                         data.resolve("holdfast"), RunningQuickstart.freePorts(), "--no-database");
-                Contender haproxy = new Peer(PeerProxy.haproxy(data, addresses(quickstart)));
-                Contender nginx = new Peer(PeerProxy.nginx(data, addresses(quickstart)));
-                Contender spring = new Peer(PeerProxy.springCloudGateway(
-                        data, addresses(quickstart), PeerProxy.Features.ALL, Services.jvmOptions(Services.GATEWAY)))) {
-            List<Contender> contenders = List.of(new Holdfast(quickstart), haproxy, nginx, spring);
-            for (Contender contender : contenders) {
-                try (OpenLoopLoad load = OpenLoopLoad.start(contender.url())) {
-                    rest(Duration.ofSeconds(time.warmUpSeconds()));
-                    System.out.println("warming up, " + contender.name() + ": " + load.stop());
+                ProxyUnderTest haproxy = new ThirdPartyProxy(ProxyProcess.haproxy(data, addresses(quickstart)));
+                ProxyUnderTest nginx = new ThirdPartyProxy(ProxyProcess.nginx(data, addresses(quickstart)));
+                ProxyUnderTest spring = new ThirdPartyProxy(ProxyProcess.springCloudGateway(
+                        data,
+                        addresses(quickstart),
+                        ProxyProcess.Features.ALL,
+                        Services.jvmOptions(Services.GATEWAY)))) {
+            List<ProxyUnderTest> proxies = List.of(new HoldfastProxy(quickstart), haproxy, nginx, spring);
+            for (ProxyUnderTest proxy : proxies) {
+                try (OpenLoopLoad load = OpenLoopLoad.start(proxy.url())) {
+                    sleep(Duration.ofSeconds(durations.warmUpSeconds()));
+                    System.out.println("warming up, " + proxy.name() + ": " + load.stop());
                 }
             }
-            for (int round = 1; round <= runs.count(); round++) {
+            for (int round = 1; round <= runOptions.runs(); round++) {
                 for (NodeFault fault : faults) {
-                    for (Contender contender : contenders) {
-                        String what = round + "/" + runs.count() + " " + contender.name() + ", " + fault + ": ";
+                    for (ProxyUnderTest proxy : proxies) {
+                        String label = round + "/" + runOptions.runs() + " " + proxy.name() + ", " + fault + ": ";
                         try {
-                            NodeRun run = run(quickstart, contender, fault);
-                            System.out.println(what + run.seen());
-                            done.add(run);
+                            NodeFaultRun run = run(quickstart, proxy, fault);
+                            System.out.println(label + run.report());
+                            completed.add(run);
                         } catch (IllegalStateException e) {
-                            // A load that could not be sent proves nothing, and the other runs still do.
-                            System.out.println(what + "left out, " + e.getMessage());
+                            // A run whose load could not be generated is invalid, but the other runs still count.
+                            System.out.println(label + "skipped, " + e.getMessage());
                         }
                     }
                 }
             }
         }
-        NodeKillSummary summary = new NodeKillSummary(done);
-        return new Conclusion(summary.table(), Peers.proxies(), summary.figures());
+        NodeKillSummary summary = new NodeKillSummary(completed);
+        return new BenchmarkResult(summary.table(), ComparedProducts.proxyVersions(), summary.resultLine());
     }
 
     private static List<String> addresses(RunningQuickstart nodes) {
@@ -109,37 +113,37 @@ final class NodeKillBenchmark extends Benchmark {
                 .toList();
     }
 
-    private NodeRun run(RunningQuickstart nodes, Contender contender, NodeFault fault) throws Exception {
-        awaitWhole(nodes);
-        // Now rather than while users wait: a pause of this process would count as one of the proxy's.
+    private NodeFaultRun run(RunningQuickstart nodes, ProxyUnderTest proxy, NodeFault fault) throws Exception {
+        awaitRecovered(nodes);
+        // Collect now, because a GC pause of this process under load would count as proxy latency.
         System.gc();
-        try (OpenLoopLoad load = OpenLoopLoad.start(contender.url())) {
-            rest(BEFORE);
-            fault.strike(nodes, contender);
-            rest(fault == NodeFault.RESTART ? Duration.ZERO : Duration.ofSeconds(time.seconds()));
+        try (OpenLoopLoad load = OpenLoopLoad.start(proxy.url())) {
+            sleep(DELAY_BEFORE_FAULT);
+            fault.inject(nodes, proxy);
+            sleep(fault == NodeFault.RESTART ? Duration.ZERO : Duration.ofSeconds(durations.seconds()));
             fault.repair(nodes);
-            rest(AFTERWARDS);
-            return new NodeRun(contender.name(), fault, load.stop());
+            sleep(COOL_DOWN);
+            return new NodeFaultRun(proxy.name(), fault, load.stop());
         }
     }
 
-    private static void awaitWhole(RunningQuickstart nodes) throws InterruptedException {
-        await("all nodes take traffic")
-                .atMost(HEAL_LIMIT)
+    private static void awaitRecovered(RunningQuickstart nodes) throws InterruptedException {
+        await("all nodes receive traffic")
+                .atMost(RECOVERY_TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     for (String node : SampleNodes.names()) {
-                        if (!nodes.control().inRotation(node)) {
+                        if (!nodes.control().isInRotation(node)) {
                             return false;
                         }
                     }
                     return true;
                 });
-        rest(Contender.REST);
+        sleep(ProxyUnderTest.RECOVERY_DELAY);
     }
 
-    private static void rest(Duration duration) throws InterruptedException {
+    private static void sleep(Duration duration) throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(duration.toNanos());
     }
 }

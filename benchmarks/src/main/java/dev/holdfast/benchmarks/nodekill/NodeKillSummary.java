@@ -1,47 +1,47 @@
 package dev.holdfast.benchmarks.nodekill;
 
-import dev.holdfast.benchmarks.Figures;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.Median;
-import dev.holdfast.benchmarks.proxy.Peers;
+import dev.holdfast.benchmarks.ResultLine;
+import dev.holdfast.benchmarks.proxy.ComparedProducts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** All runs in numbers: errors are added up, latencies are medians. */
-record NodeKillSummary(List<NodeRun> runs) {
+/** Aggregates all runs: errors are summed, and latencies are medians. */
+record NodeKillSummary(List<NodeFaultRun> runs) {
 
     NodeKillSummary {
         runs = List.copyOf(runs);
     }
 
-    /** The runs of one fault under one contender; at least one. */
-    private record Group(String contender, NodeFault fault, List<NodeRun> runs) {
+    /** The runs of one fault with one proxy. Never empty. */
+    private record Group(String proxy, NodeFault fault, List<NodeFaultRun> runs) {
 
         int requests() {
-            return runs.stream().mapToInt(run -> run.seen().outcomes().size()).sum();
+            return runs.stream().mapToInt(run -> run.report().outcomes().size()).sum();
         }
 
         int errors() {
-            return runs.stream().mapToInt(run -> run.seen().errors().size()).sum();
+            return runs.stream().mapToInt(run -> run.report().errors().size()).sum();
         }
 
-        /** In milliseconds, of so many percent of the requests: the median of the runs. */
+        /** Returns the median, over all runs, of the given latency percentile, in milliseconds. */
         long latency(double percent) {
             return Median.of(runs.stream()
-                    .mapToLong(run -> run.seen().percentile(percent).toMillis()));
+                    .mapToLong(run -> run.report().percentile(percent).toMillis()));
         }
     }
 
-    /** One row for each fault under each contender. */
+    /** Returns a table with one row per fault and proxy. */
     MarkdownTable table() {
         MarkdownTable table =
                 new MarkdownTable("Fault", "", "Runs", "Requests", "Errors", "p99", "p99.9", "Longest stall");
         for (Group group : groups()) {
             table.row(
-                    group.fault().inWords(),
-                    Peers.title(group.contender()),
+                    group.fault().description(),
+                    ComparedProducts.displayName(group.proxy()),
                     group.runs().size(),
                     "%,d".formatted(group.requests()),
                     group.errors(),
@@ -52,27 +52,26 @@ record NodeKillSummary(List<NodeRun> runs) {
         return table;
     }
 
-    /** Times are in milliseconds; those of others than Holdfast begin with their name. */
-    Figures figures() {
-        Figures figures = new Figures();
+    /** Returns the result line. Times are in milliseconds, and keys of other proxies are prefixed with their name. */
+    ResultLine resultLine() {
+        ResultLine resultLine = new ResultLine();
         for (Group group : groups()) {
-            String prefix =
-                    (group.contender().equals(Holdfast.NAME) ? "" : group.contender() + "_") + name(group.fault());
-            figures.add(prefix + "_errors", group.errors());
-            figures.add(prefix + "_p99_ms", group.latency(99));
-            figures.add(prefix + "_p999_ms", group.latency(99.9));
-            figures.add(prefix + "_longest_ms", group.latency(100));
+            String prefix = (group.proxy().equals(HoldfastProxy.NAME) ? "" : group.proxy() + "_") + name(group.fault());
+            resultLine.add(prefix + "_errors", group.errors());
+            resultLine.add(prefix + "_p99_ms", group.latency(99));
+            resultLine.add(prefix + "_p999_ms", group.latency(99.9));
+            resultLine.add(prefix + "_longest_ms", group.latency(100));
         }
         freezeP999("haproxy")
-                .ifPresent(peer -> freezeP999(Holdfast.NAME)
-                        .ifPresent(own -> figures.add("freeze_p999_ratio", (double) own / peer)));
-        return figures;
+                .ifPresent(peer -> freezeP999(HoldfastProxy.NAME)
+                        .ifPresent(holdfast -> resultLine.add("freeze_p999_ratio", (double) holdfast / peer)));
+        return resultLine;
     }
 
-    private Optional<Long> freezeP999(String contender) {
+    private Optional<Long> freezeP999(String proxy) {
         return groups().stream()
                 .filter(group ->
-                        group.fault() == NodeFault.FREEZE && group.contender().equals(contender))
+                        group.fault() == NodeFault.FREEZE && group.proxy().equals(proxy))
                 .findFirst()
                 .map(group -> group.latency(99.9));
     }
@@ -80,13 +79,13 @@ record NodeKillSummary(List<NodeRun> runs) {
     private List<Group> groups() {
         List<Group> groups = new ArrayList<>();
         for (NodeFault fault : NodeFault.values()) {
-            for (String contender :
-                    runs.stream().map(NodeRun::contender).distinct().toList()) {
-                List<NodeRun> of = runs.stream()
-                        .filter(run -> run.fault() == fault && run.contender().equals(contender))
+            for (String proxy :
+                    runs.stream().map(NodeFaultRun::proxy).distinct().toList()) {
+                List<NodeFaultRun> groupRuns = runs.stream()
+                        .filter(run -> run.fault() == fault && run.proxy().equals(proxy))
                         .toList();
-                if (!of.isEmpty()) {
-                    groups.add(new Group(contender, fault, of));
+                if (!groupRuns.isEmpty()) {
+                    groups.add(new Group(proxy, fault, groupRuns));
                 }
             }
         }

@@ -1,4 +1,4 @@
-/** What users see of a node that fails, through Holdfast and through other proxies. */
+/** Measures the client impact of a node failure with Holdfast and with other proxies. */
 @NullMarked
 package dev.holdfast.benchmarks.nodekill;
 

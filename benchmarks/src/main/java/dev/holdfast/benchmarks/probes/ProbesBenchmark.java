@@ -4,16 +4,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.Figures;
+import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.CpuTime;
+import dev.holdfast.benchmarks.DurationOptions;
 import dev.holdfast.benchmarks.MarkdownTable;
-import dev.holdfast.benchmarks.MeasuringTime;
-import dev.holdfast.benchmarks.ProcessorTime;
-import dev.holdfast.benchmarks.Runs;
+import dev.holdfast.benchmarks.ResultLine;
+import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.benchmarks.Wrk;
-import dev.holdfast.benchmarks.proxy.PeerProxy;
-import dev.holdfast.benchmarks.proxy.Peers;
-import dev.holdfast.benchmarks.routes.ManyClusters;
+import dev.holdfast.benchmarks.proxy.ComparedProducts;
+import dev.holdfast.benchmarks.proxy.ProxyProcess;
+import dev.holdfast.benchmarks.routes.SyntheticClusters;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.service.Services;
@@ -35,30 +35,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** One health-service with many nodes that it checks every second, and an exporter that is asked about the same nodes. */
+/**
+ * Compares one health-service instance that checks many nodes every second with a blackbox exporter that probes the
+ * same nodes.
+ */
 @Command(
         name = "probes.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "What it costs to check many nodes every second, by HTTP.")
+        description = "Measures the cost of checking many nodes over HTTP every second.")
 final class ProbesBenchmark extends Benchmark {
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(3);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
-    private static final int QUESTIONS_AT_ONCE = 16;
+    private static final int CONCURRENT_PROBES = 16;
 
     @Option(
             names = "--clusters",
             paramLabel = "N",
             defaultValue = "50",
-            description = "How many clusters of 200 nodes, to 250 (default: ${DEFAULT-VALUE}).")
+            description = "Number of 200-node clusters, at most 250 (default: ${DEFAULT-VALUE}).")
     private int clusters;
 
     @Mixin
-    private Runs runs = new Runs(5);
+    private RunOptions runOptions = new RunOptions(5);
 
     @Mixin
-    private MeasuringTime time = new MeasuringTime(10, 60);
+    private DurationOptions durations = new DurationOptions(10, 60);
 
     private ProbesBenchmark() {}
 
@@ -67,31 +70,31 @@ final class ProbesBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
-        return PeerProxy.obstacleToServers()
-                .or(Wrk::obstacle)
-                .or(PeerProxy::obstacleToBlackbox)
-                .or(this::obstacleToConnections);
+    protected Optional<String> missingPrerequisite() {
+        return ProxyProcess.missingNginx()
+                .or(Wrk::missingPrerequisite)
+                .or(ProxyProcess::missingBlackboxExporter)
+                .or(this::checkFileLimit);
     }
 
-    /** A connection to each node is kept, by the observer as by the server. */
-    private Optional<String> obstacleToConnections() {
-        int needed = 2 * clusters * ManyClusters.NODES;
+    /** Checks the open file limit. The observer and the server each keep one connection per node open. */
+    private Optional<String> checkFileLimit() {
+        int needed = 2 * clusters * SyntheticClusters.NODES;
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                         && system.getMaxFileDescriptorCount() < needed
-                ? Optional.of(
-                        "a process may open only %d files here, and so many nodes take %d: raise ulimit -Hn, or ask for fewer --clusters"
-                                .formatted(system.getMaxFileDescriptorCount(), needed))
+                ? Optional.of(("the open file limit is %d, but this many nodes require %d; "
+                                + "raise ulimit -Hn or reduce --clusters")
+                        .formatted(system.getMaxFileDescriptorCount(), needed))
                 : Optional.empty();
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
+    protected BenchmarkResult measure(Path data) throws Exception {
         int port = FreePort.find();
-        int nodes = clusters * ManyClusters.NODES;
+        int nodes = clusters * SyntheticClusters.NODES;
         Ports ports = RunningQuickstart.freePorts();
-        List<Checks> checks = new ArrayList<>();
-        try (PeerProxy servers = PeerProxy.servers(data, List.of("0.0.0.0:" + port));
+        List<ProbeStats> samples = new ArrayList<>();
+        try (ProxyProcess servers = ProxyProcess.backendServers(data, List.of("0.0.0.0:" + port));
                 RunningQuickstart quickstart =
                         RunningQuickstart.start(data.resolve("holdfast"), ports, "--no-database")) {
             System.out.println(servers.name() + " at " + servers.url());
@@ -101,34 +104,40 @@ final class ProbesBenchmark extends Benchmark {
             for (int cluster = 0; cluster < clusters; cluster++) {
                 quickstart.control().put("/api/v1/clusters/many-" + cluster, declaration(cluster, port));
             }
-            Process observer = observerOfAnInstallation(quickstart, data);
+            Process observer = startProductionObserver(quickstart, data);
             try {
-                watch(() -> Checks.of(observer.toHandle(), ports.health(1), quickstart.token()), nodes, checks);
+                sampleStats(
+                        () -> ProbeStats.of(observer.toHandle(), ports.health(1), quickstart.token()), nodes, samples);
             } finally {
                 observer.destroy();
             }
         }
-        return conclude(nodes, checks, exporter(data, port, nodes));
+        return summarize(nodes, samples, measureExporter(data, port, nodes));
     }
 
-    /** @param exporter microseconds that it takes for a check */
-    private static Conclusion conclude(int nodes, List<Checks> checks, double exporter)
+    /**
+     * Builds the result.
+     *
+     * @param exporter the exporter's CPU time per check, in microseconds
+     */
+    private static BenchmarkResult summarize(int nodes, List<ProbeStats> samples, double exporter)
             throws IOException, InterruptedException {
-        Checks median = checks.stream()
-                .sorted(Comparator.comparingDouble(Checks::cores))
+        ProbeStats median = samples.stream()
+                .sorted(Comparator.comparingDouble(ProbeStats::cores))
                 .toList()
-                .get(checks.size() / 2);
-        double onTime = checks.stream().mapToDouble(Checks::percentOnTime).min().orElseThrow();
-        long failed = checks.stream().mapToLong(Checks::failed).sum();
-        MarkdownTable table = new MarkdownTable("", "Processor time a check", "Processors busy", "On time", "Failed")
+                .get(samples.size() / 2);
+        double onTime =
+                samples.stream().mapToDouble(ProbeStats::percentOnTime).min().orElseThrow();
+        long failed = samples.stream().mapToLong(ProbeStats::failed).sum();
+        MarkdownTable table = new MarkdownTable("", "CPU time per check", "Cores used", "On time", "Failed")
                 .row(
-                        "Holdfast, %,d nodes a second".formatted(nodes),
+                        "Holdfast, %,d nodes per second".formatted(nodes),
                         "%.0f µs".formatted(median.microsPerCheck()),
                         "%.2f".formatted(median.cores()),
                         "%.2f %%".formatted(onTime),
                         failed)
                 .row("blackbox exporter", "%.0f µs".formatted(exporter), "", "", "");
-        Figures figures = new Figures()
+        ResultLine resultLine = new ResultLine()
                 .add("nodes", nodes)
                 .add("cores", median.cores())
                 .add("on_time_percent", onTime)
@@ -136,27 +145,27 @@ final class ProbesBenchmark extends Benchmark {
                 .add("us_per_check", median.microsPerCheck())
                 .add("blackbox_us_per_check", exporter)
                 .add("ratio", median.microsPerCheck() / exporter);
-        return new Conclusion(table, List.of(Peers.blackboxExporter()), figures);
+        return new BenchmarkResult(table, List.of(ComparedProducts.blackboxExporterVersion()), resultLine);
     }
 
-    private void watch(Callable<Checks> soFar, int nodes, List<Checks> checks) throws Exception {
+    private void sampleStats(Callable<ProbeStats> readStats, int nodes, List<ProbeStats> samples) throws Exception {
         await("all nodes are checked")
-                .atMost(START_LIMIT)
+                .atMost(START_TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> soFar.call().made() > nodes);
-        TimeUnit.SECONDS.sleep(time.warmUpSeconds());
-        Checks before = soFar.call();
-        for (int run = 1; run <= runs.count(); run++) {
-            TimeUnit.SECONDS.sleep(time.seconds());
-            Checks now = soFar.call();
-            checks.add(now.since(before));
-            System.out.println(run + "/" + runs.count() + " holdfast: " + checks.getLast());
+                .until(() -> readStats.call().total() > nodes);
+        TimeUnit.SECONDS.sleep(durations.warmUpSeconds());
+        ProbeStats before = readStats.call();
+        for (int run = 1; run <= runOptions.runs(); run++) {
+            TimeUnit.SECONDS.sleep(durations.seconds());
+            ProbeStats now = readStats.call();
+            samples.add(now.since(before));
+            System.out.println(run + "/" + runOptions.runs() + " holdfast: " + samples.getLast());
             before = now;
         }
     }
 
-    /** The first observer once more, with Java's own defaults: the quickstart saves memory and compilers. */
-    private static Process observerOfAnInstallation(RunningQuickstart quickstart, Path data)
+    /** Restarts the first observer with the JVM defaults, because the quickstart limits memory and JIT compilation. */
+    private static Process startProductionObserver(RunningQuickstart quickstart, Path data)
             throws IOException, InterruptedException {
         String name = Services.healthProcess(1);
         long pid = quickstart.pid(name).orElseThrow();
@@ -177,24 +186,24 @@ final class ProbesBenchmark extends Benchmark {
                 observer.environment().put(setting.substring(0, equals), setting.substring(equals + 1));
             }
         }
-        quickstart.takeDown(name);
+        quickstart.stopProcess(name);
         Process started = observer.start();
         Runtime.getRuntime().addShutdownHook(new Thread(started::destroy));
         return started;
     }
 
     private static String declaration(int cluster, int port) {
-        String nodes = IntStream.range(0, ManyClusters.NODES)
+        String nodes = IntStream.range(0, SyntheticClusters.NODES)
                 .mapToObj(node -> """
-                        {"id": "many-%d-%d", "region": "local", "zone": "a", "address": "%s:%d"}""".formatted(cluster, node, ManyClusters.address(cluster, node), port))
+                        {"id": "many-%d-%d", "region": "local", "zone": "a", "address": "%s:%d"}""".formatted(cluster, node, SyntheticClusters.address(cluster, node), port))
                 .collect(Collectors.joining(", "));
         return """
                 {"check": {"path": "/"}, "nodes": [%s]}""".formatted(nodes);
     }
 
-    /** Has wrk ask about one node after the other, as Prometheus would. */
-    private static Path questions(Path folder, int nodes, int port) throws IOException {
-        Path script = folder.resolve("questions.lua");
+    /** Writes a wrk script that probes the nodes in turn, as Prometheus would. */
+    private static Path writeProbeScript(Path directory, int nodes, int port) throws IOException {
+        Path script = directory.resolve("probes.lua");
         Files.writeString(script, """
             local next = 0
             request = function()
@@ -202,26 +211,26 @@ final class ProbesBenchmark extends Benchmark {
               local node = string.format("127.1.%%d.%%d:%d", math.floor(next / %d), next %% %d + 1)
               return wrk.format("GET", "/probe?module=http_2xx&target=http://" .. node .. "/")
             end
-            """.formatted(nodes, port, ManyClusters.NODES, ManyClusters.NODES));
+            """.formatted(nodes, port, SyntheticClusters.NODES, SyntheticClusters.NODES));
         return script;
     }
 
-    /** The median processor time in microseconds that the exporter takes for a check. */
-    private double exporter(Path data, int port, int nodes) throws IOException, InterruptedException {
+    /** Returns the exporter's median CPU time per check, in microseconds. */
+    private double measureExporter(Path data, int port, int nodes) throws IOException, InterruptedException {
         List<Double> costs = new ArrayList<>();
-        try (PeerProxy servers = PeerProxy.servers(data, List.of("0.0.0.0:" + port));
-                PeerProxy exporter = PeerProxy.blackboxExporter(data)) {
+        try (ProxyProcess servers = ProxyProcess.backendServers(data, List.of("0.0.0.0:" + port));
+                ProxyProcess exporter = ProxyProcess.blackboxExporter(data)) {
             System.out.println(servers.name() + " at " + servers.url());
-            Optional<Path> questions = Optional.of(questions(data, nodes, port));
-            Wrk.run(exporter.url(), QUESTIONS_AT_ONCE, 2, questions);
-            for (int run = 1; run <= runs.count(); run++) {
-                Duration before = ProcessorTime.of(exporter.process().toHandle());
-                Wrk.Result result = Wrk.run(exporter.url(), QUESTIONS_AT_ONCE, time.seconds(), questions);
-                Duration used = ProcessorTime.of(exporter.process().toHandle()).minus(before);
+            Optional<Path> probeScript = Optional.of(writeProbeScript(data, nodes, port));
+            Wrk.run(exporter.url(), CONCURRENT_PROBES, 2, probeScript);
+            for (int run = 1; run <= runOptions.runs(); run++) {
+                Duration before = CpuTime.of(exporter.process().toHandle());
+                Wrk.Result result = Wrk.run(exporter.url(), CONCURRENT_PROBES, durations.seconds(), probeScript);
+                Duration used = CpuTime.of(exporter.process().toHandle()).minus(before);
                 costs.add(used.toNanos() / 1e3 / result.requests());
                 System.out.printf(
-                        "%d/%d blackbox exporter: %,d checks, %d questions failed, %.1f µs of processor time each%n",
-                        run, runs.count(), result.requests(), result.failed(), costs.getLast());
+                        "%d/%d blackbox exporter: %,d checks, %d requests failed, %.1f µs of CPU time per check%n",
+                        run, runOptions.runs(), result.requests(), result.failed(), costs.getLast());
             }
         }
         return costs.stream().sorted().toList().get(costs.size() / 2);

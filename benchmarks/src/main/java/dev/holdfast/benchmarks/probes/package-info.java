@@ -1,4 +1,4 @@
-/** What checking nodes costs. */
+/** Measures the cost of health checks. */
 @NullMarked
 package dev.holdfast.benchmarks.probes;
 

@@ -1,4 +1,4 @@
-/** Other proxies, to compare with. */
+/** Third-party proxies used for comparison. */
 @NullMarked
 package dev.holdfast.benchmarks.proxy;
 

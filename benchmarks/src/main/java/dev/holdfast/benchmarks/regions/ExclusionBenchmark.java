@@ -1,17 +1,17 @@
 package dev.holdfast.benchmarks.regions;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.Figures;
+import dev.holdfast.benchmarks.BenchmarkResult;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.Median;
-import dev.holdfast.benchmarks.Runs;
-import dev.holdfast.benchmarks.alone.GatewayAlone;
-import dev.holdfast.benchmarks.alone.OtherServices;
+import dev.holdfast.benchmarks.ResultLine;
+import dev.holdfast.benchmarks.RunOptions;
+import dev.holdfast.benchmarks.alone.ClusterStateWriter;
+import dev.holdfast.benchmarks.alone.StandaloneGateway;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.postgres.StoreOnPostgres;
+import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,31 +25,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Copies of the cluster state, each as a gateway keeps one, that all have to hear of the same change. */
+/**
+ * Measures how long a routing control change takes to reach many cluster state replicas, each representing one gateway.
+ */
 @Command(
         name = "exclusion.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "How soon many gateways know that a region is off.")
+        description = "Measures how quickly many gateways learn that a region is turned off.")
 final class ExclusionBenchmark extends Benchmark {
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Each has a feed of changes and connections of its own, which several gateways share: the store allows 100 connections. */
+    /**
+     * Several gateways share the change feed and connections of one store client, because the store allows only 100
+     * connections.
+     */
     private static final int STORES = 10;
 
-    /** Turns that aren't counted: gateways that have run for a while have compiled what they do. An even number. */
-    private static final int WARM_UP = 20;
+    /** Toggles that are not measured, so that the code is JIT-compiled as in a long-running gateway. Must be even. */
+    private static final int WARM_UP_TOGGLES = 20;
 
     @Option(
             names = "--gateways",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many, a multiple of 10 (default: ${DEFAULT-VALUE}).")
+            description = "Number of gateways, a multiple of 10 (default: ${DEFAULT-VALUE}).")
     private int gateways;
 
     @Mixin
-    private Runs runs = new Runs(50);
+    private RunOptions runOptions = new RunOptions(50);
 
     private ExclusionBenchmark() {}
 
@@ -58,69 +63,72 @@ final class ExclusionBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
+    protected Optional<String> missingPrerequisite() {
         return Optional.empty();
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
-        List<AutoCloseable> open = new ArrayList<>();
-        try (GatewayAlone store = GatewayAlone.prepare(data.resolve("holdfast"))) {
-            BlockingQueue<Boolean> heard = new LinkedBlockingQueue<>();
+    protected BenchmarkResult measure(Path data) throws Exception {
+        List<AutoCloseable> resources = new ArrayList<>();
+        try (StandaloneGateway store = StandaloneGateway.prepare(data.resolve("holdfast"))) {
+            BlockingQueue<Boolean> notifications = new LinkedBlockingQueue<>();
             for (int number = 0; number < STORES; number++) {
-                StoreOnPostgres connected = StoreOnPostgres.open(
+                PostgresStoreFixture connected = PostgresStoreFixture.open(
                         store.database(), "logging.level.root=WARN", "spring.datasource.hikari.maximum-pool-size=4");
-                open.add(connected);
+                resources.add(connected);
                 for (int gateway = 0; gateway < gateways / STORES; gateway++) {
                     ClusterStateReplica replica = new ClusterStateReplica(
                             connected.store(),
                             ClusterState.EMPTY,
                             Thread.ofPlatform().daemon().factory());
-                    replica.onChange(state -> heard.add(state.off().regions().contains(OtherServices.REGION)));
+                    replica.onChange(
+                            state -> notifications.add(state.off().regions().contains(ClusterStateWriter.REGION)));
                     replica.start();
-                    open.add(replica);
+                    resources.add(replica);
                 }
             }
-            await(heard, false);
-            List<Long> slowest = new ArrayList<>();
-            for (int run = 1 - WARM_UP; run <= runs.count(); run++) {
+            awaitPropagation(notifications, false);
+            List<Long> propagationTimes = new ArrayList<>();
+            for (int run = 1 - WARM_UP_TOGGLES; run <= runOptions.runs(); run++) {
                 boolean off = Math.floorMod(run, 2) == 1;
-                store.otherServices().turn(off ? ControlState.OFF : ControlState.ON);
+                store.stateWriter().setRoutingControl(off ? ControlState.OFF : ControlState.ON);
                 long committed = System.nanoTime();
-                await(heard, off);
+                awaitPropagation(notifications, off);
                 if (run > 0) {
-                    slowest.add(System.nanoTime() - committed);
+                    propagationTimes.add(System.nanoTime() - committed);
                 }
             }
-            long median = Median.of(slowest.stream().mapToLong(Long::longValue));
-            long worst = slowest.stream().mapToLong(Long::longValue).max().orElseThrow();
-            MarkdownTable table =
-                    new MarkdownTable("Gateways", "Until the last one knows, median", "Slowest of " + runs.count());
+            long median = Median.of(propagationTimes.stream().mapToLong(Long::longValue));
+            long worst =
+                    propagationTimes.stream().mapToLong(Long::longValue).max().orElseThrow();
+            MarkdownTable table = new MarkdownTable(
+                    "Gateways", "Propagation to all gateways, median", "Slowest of " + runOptions.runs());
             table.row(gateways, "%.0f ms".formatted(median / 1e6), "%.0f ms".formatted(worst / 1e6));
-            return new Conclusion(
+            return new BenchmarkResult(
                     table,
                     List.of(),
-                    new Figures()
+                    new ResultLine()
                             .add("gateways", gateways)
-                            .add("last_knows_ms", median / 1e6)
-                            .add("last_knows_max_ms", worst / 1e6));
+                            .add("propagation_ms", median / 1e6)
+                            .add("propagation_max_ms", worst / 1e6));
         } finally {
-            for (AutoCloseable each : open.reversed()) {
+            for (AutoCloseable each : resources.reversed()) {
                 each.close();
             }
         }
     }
 
-    /** Until every gateway has told the same. */
-    private void await(BlockingQueue<Boolean> heard, boolean off) throws InterruptedException, TimeoutException {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        int told = 0;
-        while (told < gateways) {
-            Boolean next = heard.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    /** Waits until every gateway has reported the expected state. */
+    private void awaitPropagation(BlockingQueue<Boolean> notifications, boolean off)
+            throws InterruptedException, TimeoutException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        int notified = 0;
+        while (notified < gateways) {
+            Boolean next = notifications.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (next == null) {
-                throw new TimeoutException("only " + told + " of " + gateways + " gateways have heard of the change");
+                throw new TimeoutException("only " + notified + " of " + gateways + " gateways received the change");
             }
-            told += next == off ? 1 : 0;
+            notified += next == off ? 1 : 0;
         }
     }
 }

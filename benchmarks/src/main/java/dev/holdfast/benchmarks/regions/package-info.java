@@ -1,4 +1,4 @@
-/** How soon gateways know what became of a region. */
+/** Measures how quickly region state changes reach the gateways. */
 @NullMarked
 package dev.holdfast.benchmarks.regions;
 

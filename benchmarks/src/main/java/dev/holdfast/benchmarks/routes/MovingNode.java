@@ -1,6 +1,6 @@
 package dev.holdfast.benchmarks.routes;
 
-import dev.holdfast.benchmarks.alone.GatewayAlone;
+import dev.holdfast.benchmarks.alone.StandaloneGateway;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
@@ -11,22 +11,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A node that moves from one server to another, each of which says its name: so its next request shows that it has moved. */
+/**
+ * A node whose address alternates between two servers. Each server returns its name, so a response shows whether the
+ * gateway has applied the change.
+ */
 final class MovingNode implements AutoCloseable {
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final List<String> SERVERS = List.of("here", "there");
 
-    private final GatewayAlone gateway;
+    private final StandaloneGateway gateway;
     private final NodeId node;
     private final String path;
     private final List<SampleNode> servers = new ArrayList<>();
-    private final List<Duration> moves = new ArrayList<>();
-    private int at;
+    private final List<Duration> moveLatencies = new ArrayList<>();
+    private int serverIndex;
 
-    /** @param path whose requests go to this node alone */
-    MovingNode(GatewayAlone gateway, NodeId node, String path) throws IOException {
+    /**
+     * Starts both servers.
+     *
+     * @param path a path that is routed only to this node
+     */
+    MovingNode(StandaloneGateway gateway, NodeId node, String path) throws IOException {
         this.gateway = gateway;
         this.node = node;
         this.path = path;
@@ -37,22 +44,22 @@ final class MovingNode implements AutoCloseable {
         }
     }
 
-    /** Moves it, and measures the time from the commit until a request gets there. */
+    /** Moves the node and records the time from the commit until a request reaches the new server. */
     void move() throws IOException, InterruptedException {
-        at = (at + 1) % SERVERS.size();
-        Endpoint address = new Endpoint("127.0.0.1", servers.get(at).port());
-        gateway.otherServices().change(node, before -> movedTo(address, before));
+        serverIndex = (serverIndex + 1) % SERVERS.size();
+        Endpoint address = new Endpoint("127.0.0.1", servers.get(serverIndex).port());
+        gateway.stateWriter().updateNode(node, before -> withAddress(address, before));
         long committed = System.nanoTime();
-        Optional<String> there = Optional.of(SERVERS.get(at));
-        while (!gateway.get(path).headers().firstValue("x-served-by").equals(there)) {
-            if (System.nanoTime() - committed > LIMIT.toNanos()) {
-                throw new IOException("the gateway has not followed a change within " + LIMIT);
+        Optional<String> expectedServer = Optional.of(SERVERS.get(serverIndex));
+        while (!gateway.get(path).headers().firstValue("x-served-by").equals(expectedServer)) {
+            if (System.nanoTime() - committed > TIMEOUT.toNanos()) {
+                throw new IOException("the gateway did not apply the change within " + TIMEOUT);
             }
         }
-        moves.add(Duration.ofNanos(System.nanoTime() - committed));
+        moveLatencies.add(Duration.ofNanos(System.nanoTime() - committed));
     }
 
-    private static Node movedTo(Endpoint address, Node node) {
+    private static Node withAddress(Endpoint address, Node node) {
         return new Node(
                 node.id(),
                 node.cluster(),
@@ -63,18 +70,18 @@ final class MovingNode implements AutoCloseable {
                 node.failover(),
                 node.labels(),
                 node.adminState(),
-                node.synchronisedIn(),
+                node.synchronizedIn(),
                 node.version());
     }
 
-    /** How long each move took to be followed. */
-    List<Duration> moves() {
-        return List.copyOf(moves);
+    /** Returns how long the gateway took to apply each move. */
+    List<Duration> moveLatencies() {
+        return List.copyOf(moveLatencies);
     }
 
-    /** Those that were made to warm up don't count. */
-    void forgetMoves() {
-        moves.clear();
+    /** Discards the measurements taken during the warm-up. */
+    void clearMoveLatencies() {
+        moveLatencies.clear();
     }
 
     @Override

@@ -3,11 +3,11 @@ package dev.holdfast.benchmarks.routes;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.MeasuringTime;
-import dev.holdfast.benchmarks.Runs;
-import dev.holdfast.benchmarks.alone.GatewayAlone;
-import dev.holdfast.benchmarks.proxy.PeerProxy;
+import dev.holdfast.benchmarks.BenchmarkResult;
+import dev.holdfast.benchmarks.DurationOptions;
+import dev.holdfast.benchmarks.RunOptions;
+import dev.holdfast.benchmarks.alone.StandaloneGateway;
+import dev.holdfast.benchmarks.proxy.ProxyProcess;
 import dev.holdfast.endtoend.LoadReport;
 import dev.holdfast.endtoend.OpenLoopLoad;
 import dev.holdfast.quickstart.process.ProcessFailedException;
@@ -25,32 +25,34 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * A gateway that starts with few routes and with many, and 300 requests a second for the largest table with and without changes. The
- * benchmark writes the store itself: health checks of so many nodes would leave the machine no time for the gateway.
+ * Measures gateway startup with few and with many routes, then latency at 300 requests per second on the largest table,
+ * with and without changes. The benchmark writes to the store directly, because health checks of so many nodes would
+ * starve the gateway of CPU.
  */
 @Command(
         name = "routes.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "How long the gateway takes to load many routes and nodes, and to follow one change.")
+        description = "Measures how long the gateway takes to load many routes and nodes, and to apply one change.")
 final class RoutesBenchmark extends Benchmark {
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Duration BETWEEN_CHANGES = Duration.ofMillis(500);
+    private static final Duration CHANGE_INTERVAL = Duration.ofMillis(500);
 
     @Option(
             names = "--clusters",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many clusters, each with 100 routes and 200 nodes, to 250 (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Number of clusters with 100 routes and 200 nodes each, at most 250 (default: ${DEFAULT-VALUE}).")
     private int clusters;
 
     @Mixin
-    private Runs runs = new Runs(3);
+    private RunOptions runOptions = new RunOptions(3);
 
     @Mixin
-    private MeasuringTime time = new MeasuringTime(20, 30);
+    private DurationOptions durations = new DurationOptions(20, 30);
 
     private RoutesBenchmark() {}
 
@@ -59,80 +61,85 @@ final class RoutesBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
-        return PeerProxy.obstacleToServers();
+    protected Optional<String> missingPrerequisite() {
+        return ProxyProcess.missingNginx();
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
+    protected BenchmarkResult measure(Path data) throws Exception {
         int port = FreePort.find();
-        ManyClusters many = new ManyClusters(clusters, port);
-        try (PeerProxy servers = PeerProxy.servers(data, List.of("0.0.0.0:" + port));
-                GatewayAlone gateway = GatewayAlone.prepare(data.resolve("holdfast"));
-                MovingNode node = new MovingNode(gateway, ManyClusters.firstNode(0), ManyClusters.pathOfFirstNode(0))) {
+        SyntheticClusters synthetic = new SyntheticClusters(clusters, port);
+        try (ProxyProcess servers = ProxyProcess.backendServers(data, List.of("0.0.0.0:" + port));
+                StandaloneGateway gateway = StandaloneGateway.prepare(data.resolve("holdfast"));
+                MovingNode node =
+                        new MovingNode(gateway, SyntheticClusters.firstNode(0), SyntheticClusters.pathOfFirstNode(0))) {
             System.out.println(servers.name() + " at " + servers.url());
-            gateway.otherServices().declare(many.cluster(0));
-            List<Long> few = starts("1 cluster", gateway, 0, false);
+            gateway.stateWriter().declare(synthetic.cluster(0));
+            List<Long> singleClusterStarts = measureStarts("1 cluster", gateway, 0, false);
             for (int cluster = 1; cluster < clusters; cluster++) {
-                gateway.otherServices().declare(many.cluster(cluster));
+                gateway.stateWriter().declare(synthetic.cluster(cluster));
             }
-            List<Long> all = starts(clusters + " clusters", gateway, clusters - 1, false);
-            List<Long> again = starts(clusters + " clusters on disk", gateway, clusters - 1, true);
-            load("warming up", gateway, node, time.warmUpSeconds(), true);
-            node.forgetMoves();
+            List<Long> storeStarts = measureStarts(clusters + " clusters", gateway, clusters - 1, false);
+            List<Long> snapshotStarts = measureStarts(clusters + " clusters on disk", gateway, clusters - 1, true);
+            runLoad("warming up", gateway, node, durations.warmUpSeconds(), true);
+            node.clearMoveLatencies();
             List<LoadReport> quiet = new ArrayList<>();
             List<LoadReport> changing = new ArrayList<>();
-            for (int run = 1; run <= runs.count(); run++) {
-                quiet.add(load(run + "/" + runs.count() + " without changes", gateway, node, time.seconds(), false));
-                changing.add(load(run + "/" + runs.count() + " with changes", gateway, node, time.seconds(), true));
+            for (int run = 1; run <= runOptions.runs(); run++) {
+                quiet.add(runLoad(
+                        run + "/" + runOptions.runs() + " without changes", gateway, node, durations.seconds(), false));
+                changing.add(runLoad(
+                        run + "/" + runOptions.runs() + " with changes", gateway, node, durations.seconds(), true));
             }
-            RoutesSummary summary = new RoutesSummary(clusters, few, all, again, node.moves(), quiet, changing);
-            return new Conclusion(summary.table(), List.of(), summary.figures());
+            RoutesSummary summary = new RoutesSummary(
+                    clusters, singleClusterStarts, storeStarts, snapshotStarts, node.moveLatencies(), quiet, changing);
+            return new BenchmarkResult(summary.table(), List.of(), summary.resultLine());
         }
     }
 
     /**
-     * How long it took each time from the start of the process to the first answer from that cluster, in milliseconds.
+     * Returns, for each run, the milliseconds from process start to the first response from the cluster.
      *
-     * @param snapshot whether the gateway finds the state on disk that it had before
+     * @param fromSnapshot whether the gateway starts with its previous snapshot file
      */
-    private List<Long> starts(String what, GatewayAlone gateway, int cluster, boolean snapshot)
+    private List<Long> measureStarts(String label, StandaloneGateway gateway, int cluster, boolean fromSnapshot)
             throws IOException, InterruptedException, ProcessFailedException {
         List<Long> times = new ArrayList<>();
-        for (int run = 0; run < runs.count(); run++) {
+        for (int run = 0; run < runOptions.runs(); run++) {
             gateway.stop();
-            if (!snapshot) {
-                Files.deleteIfExists(gateway.snapshot());
+            if (!fromSnapshot) {
+                Files.deleteIfExists(gateway.snapshotFile());
             }
-            long begun = System.nanoTime();
+            long startedAt = System.nanoTime();
             gateway.start();
-            await("the gateway answers")
-                    .atMost(START_LIMIT)
+            await("the gateway responds")
+                    .atMost(START_TIMEOUT)
                     .pollInterval(Duration.ofMillis(10))
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> gateway.handle().isAlive()
-                            && gateway.get(ManyClusters.path(cluster)).statusCode() == 200);
-            times.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-            // It is still starting its other port, and stops in good order only when that is done.
+                            && gateway.get(SyntheticClusters.path(cluster)).statusCode() == 200);
+            times.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt));
+            // The control port is still starting, and a graceful shutdown is possible only after that.
             gateway.awaitReady();
         }
-        System.out.println("starts with " + what + ", in ms: " + times);
+        System.out.println("startup times with " + label + ", in ms: " + times);
         return times;
     }
 
-    private static LoadReport load(String what, GatewayAlone gateway, MovingNode node, int seconds, boolean changes)
+    private static LoadReport runLoad(
+            String label, StandaloneGateway gateway, MovingNode node, int seconds, boolean withChanges)
             throws IOException, InterruptedException {
-        try (OpenLoopLoad load = OpenLoopLoad.start(gateway.url() + ManyClusters.path(0))) {
+        try (OpenLoopLoad load = OpenLoopLoad.start(gateway.url() + SyntheticClusters.path(0))) {
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             while (System.nanoTime() < end) {
-                TimeUnit.NANOSECONDS.sleep(BETWEEN_CHANGES.toNanos());
-                if (changes) {
+                TimeUnit.NANOSECONDS.sleep(CHANGE_INTERVAL.toNanos());
+                if (withChanges) {
                     node.move();
                 }
             }
-            LoadReport seen = load.stop();
-            System.out.println(what + ": " + seen);
-            return seen;
+            LoadReport report = load.stop();
+            System.out.println(label + ": " + report);
+            return report;
         }
     }
 }

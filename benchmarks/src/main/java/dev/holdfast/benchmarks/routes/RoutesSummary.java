@@ -1,8 +1,8 @@
 package dev.holdfast.benchmarks.routes;
 
-import dev.holdfast.benchmarks.Figures;
 import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.Median;
+import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.endtoend.LoadReport;
 import java.time.Duration;
 import java.util.Collection;
@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All runs in numbers. Starts are in milliseconds, from the beginning of the process to the first answer.
+ * Aggregates all runs. Startup times are in milliseconds, from process start to the first response.
  *
- * @param few starts with one cluster
- * @param all starts with every cluster
- * @param again the same, with the state on disk that the gateway had before
- * @param changes from the commit to the first request that follows the change
+ * @param singleClusterStarts startup times with one cluster
+ * @param storeStarts startup times with all clusters
+ * @param snapshotStarts startup times with all clusters and a snapshot file
+ * @param changeLatencies times from a commit to the first request routed by the change
  */
 record RoutesSummary(
         int clusters,
-        List<Long> few,
-        List<Long> all,
-        List<Long> again,
-        List<Duration> changes,
+        List<Long> singleClusterStarts,
+        List<Long> storeStarts,
+        List<Long> snapshotStarts,
+        List<Duration> changeLatencies,
         List<LoadReport> quiet,
         List<LoadReport> changing) {
 
@@ -32,17 +32,17 @@ record RoutesSummary(
         return Median.of(values.stream().mapToLong(value -> value));
     }
 
-    /** What the other clusters add to a start; a start is never quicker for them. */
-    private long load(List<Long> starts) {
-        return Math.max(0, median(starts) - median(few));
+    /** Returns the startup time added by the other clusters, which is never negative. */
+    private long loadMillis(List<Long> starts) {
+        return Math.max(0, median(starts) - median(singleClusterStarts));
     }
 
-    private double change() {
-        return Median.of(changes.stream().mapToLong(Duration::toNanos)) / NANOS_IN_MILLISECOND;
+    private double medianChangeMillis() {
+        return Median.of(changeLatencies.stream().mapToLong(Duration::toNanos)) / NANOS_IN_MILLISECOND;
     }
 
-    private double slowestChange() {
-        return changes.stream().mapToLong(Duration::toNanos).max().orElseThrow() / NANOS_IN_MILLISECOND;
+    private double maxChangeMillis() {
+        return changeLatencies.stream().mapToLong(Duration::toNanos).max().orElseThrow() / NANOS_IN_MILLISECOND;
     }
 
     private static double p99(List<LoadReport> loads) {
@@ -58,24 +58,29 @@ record RoutesSummary(
 
     MarkdownTable table() {
         return new MarkdownTable("With %,d routes and %,d nodes".formatted(routes(), nodes()), "Median")
-                .row("Start, from the store", median(all) + " ms, " + load(all) + " of it for their number")
-                .row("Start, from the state on disk", median(again) + " ms, " + load(again) + " of it for their number")
                 .row(
-                        "A change, from its commit to the first request that follows it",
-                        "%.0f ms, the slowest of %d %.0f ms".formatted(change(), changes.size(), slowestChange()))
+                        "Startup from the store",
+                        median(storeStarts) + " ms, of which " + loadMillis(storeStarts) + " for loading them")
+                .row(
+                        "Startup from the snapshot file",
+                        median(snapshotStarts) + " ms, of which " + loadMillis(snapshotStarts) + " for loading them")
+                .row(
+                        "Change, from commit to the first request routed by it",
+                        "%.0f ms, slowest of %d: %.0f ms"
+                                .formatted(medianChangeMillis(), changeLatencies.size(), maxChangeMillis()))
                 .row("p99 without changes", "%.1f ms".formatted(p99(quiet)))
-                .row("p99 with two changes a second", "%.1f ms".formatted(p99(changing)));
+                .row("p99 with two changes per second", "%.1f ms".formatted(p99(changing)));
     }
 
-    /** Times are in milliseconds. */
-    Figures figures() {
-        return new Figures()
+    /** Returns the result line. Times are in milliseconds. */
+    ResultLine resultLine() {
+        return new ResultLine()
                 .add("routes", routes())
                 .add("nodes", nodes())
-                .add("load_ms", load(all))
-                .add("load_from_disk_ms", load(again))
-                .add("change_ms", change())
-                .add("change_max_ms", slowestChange())
+                .add("load_ms", loadMillis(storeStarts))
+                .add("load_from_disk_ms", loadMillis(snapshotStarts))
+                .add("change_ms", medianChangeMillis())
+                .add("change_max_ms", maxChangeMillis())
                 .add("p99_quiet_ms", p99(quiet))
                 .add("p99_changes_ms", p99(changing))
                 .add("p99_added_ms", p99(changing) - p99(quiet))
@@ -83,10 +88,10 @@ record RoutesSummary(
     }
 
     private int routes() {
-        return clusters * ManyClusters.ROUTES;
+        return clusters * SyntheticClusters.ROUTES;
     }
 
     private int nodes() {
-        return clusters * ManyClusters.NODES;
+        return clusters * SyntheticClusters.NODES;
     }
 }

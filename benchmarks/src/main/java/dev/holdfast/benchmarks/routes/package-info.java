@@ -1,4 +1,4 @@
-/** How the gateway copes with many routes and nodes. */
+/** Measures how the gateway scales with many routes and nodes. */
 @NullMarked
 package dev.holdfast.benchmarks.routes;
 

@@ -1,11 +1,11 @@
 package dev.holdfast.benchmarks.soak;
 
 import dev.holdfast.benchmarks.Benchmark;
-import dev.holdfast.benchmarks.Conclusion;
-import dev.holdfast.benchmarks.Figures;
+import dev.holdfast.benchmarks.BenchmarkResult;
 import dev.holdfast.benchmarks.MarkdownTable;
+import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.benchmarks.Wrk;
-import dev.holdfast.benchmarks.alone.GatewayAlone;
+import dev.holdfast.benchmarks.alone.StandaloneGateway;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
@@ -27,36 +27,35 @@ import reactor.netty.DisposableServer;
 import reactor.netty.tcp.TcpServer;
 
 /**
- * A gateway at half of its load with everything that clusters can declare, users who leave in the middle of things, and nodes that
- * die and come back. Looks every ten seconds at what it holds, after a whole collection.
+ * Runs a gateway at half of its capacity with all cluster features, clients that disconnect abruptly, and nodes that
+ * fail and recover. Samples its resource usage every ten seconds, after a full GC.
  */
 @Command(
         name = "soak.sh",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        description = "Whether a gateway that does everything at once, for long, keeps more and more.")
+        description = "Checks that a gateway does not leak resources under a long, mixed workload.")
 final class SoakBenchmark extends Benchmark {
 
     private static final int NODES = 4;
 
-    /** With all that it can take, before that is measured. */
+    /** Warm-up at the maximum rate, before that rate is measured. */
     private static final int WARM_UP_SECONDS = 30;
 
-    private static final int SECONDS_OF_MOST = 10;
+    private static final int MAX_RATE_SECONDS = 10;
 
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(10);
 
-    /** Looks from one death of a node to the next. */
-    private static final int LOOKS_BETWEEN_DEATHS = 3;
+    private static final int SAMPLES_BETWEEN_KILLS = 3;
 
-    /** Netty says so of each buffer that nobody has given back. */
-    private static final String LEAK = "LEAK: ";
+    /** Netty logs this for each buffer that was not released. */
+    private static final String LEAK_MARKER = "LEAK: ";
 
     @Option(
             names = "--minutes",
             paramLabel = "N",
             defaultValue = "20",
-            description = "How long (default: ${DEFAULT-VALUE}).")
+            description = "Duration in minutes (default: ${DEFAULT-VALUE}).")
     private int minutes;
 
     private SoakBenchmark() {}
@@ -66,12 +65,12 @@ final class SoakBenchmark extends Benchmark {
     }
 
     @Override
-    protected Optional<String> obstacle() {
-        return Wrk.obstacle();
+    protected Optional<String> missingPrerequisite() {
+        return Wrk.missingPrerequisite();
     }
 
     @Override
-    protected Conclusion measure(Path data) throws Exception {
+    protected BenchmarkResult measure(Path data) throws Exception {
         List<SoakNode> nodes = Stream.generate(SoakNode::new).limit(NODES).toList();
         nodes.forEach(SoakNode::start);
         DisposableServer database = TcpServer.create()
@@ -79,95 +78,102 @@ final class SoakBenchmark extends Benchmark {
                 .handle((in, out) -> out.send(in.receive().retain()))
                 .bindNow();
         int listener = FreePort.find();
-        try (GatewayAlone gateway =
-                GatewayAlone.prepare(data.resolve("holdfast"), "-Dio.netty.leakDetection.level=advanced")) {
+        try (StandaloneGateway gateway =
+                StandaloneGateway.prepare(data.resolve("holdfast"), "-Dio.netty.leakDetection.level=advanced")) {
             SoakClusters clusters = new SoakClusters(
-                    gateway.otherServices(),
-                    nodes.stream().map(SoakNode::address).toList());
+                    gateway.stateWriter(), nodes.stream().map(SoakNode::address).toList());
             clusters.declare(new Endpoint("127.0.0.1", database.port()), listener);
             gateway.start();
             gateway.awaitReady();
-            return soak(gateway, clusters, nodes, new Load(gateway.url(), data), new Users(gateway.url(), listener));
+            return soak(
+                    gateway,
+                    clusters,
+                    nodes,
+                    new SoakLoad(gateway.url(), data),
+                    new SoakClients(gateway.url(), listener));
         } finally {
             nodes.forEach(SoakNode::close);
             database.disposeNow();
         }
     }
 
-    private Conclusion soak(GatewayAlone gateway, SoakClusters clusters, List<SoakNode> nodes, Load load, Users users)
+    private BenchmarkResult soak(
+            StandaloneGateway gateway, SoakClusters clusters, List<SoakNode> nodes, SoakLoad load, SoakClients clients)
             throws Exception {
-        load.most(WARM_UP_SECONDS);
-        long most = load.most(SECONDS_OF_MOST);
-        System.out.println("it takes " + most + " requests a second, and gets half of them from now on");
-        List<Vitals> samples = new ArrayList<>();
-        CompletableFuture<Void> sent = load.start(most);
-        try (VitalsReader reader = VitalsReader.of(gateway.handle());
-                users) {
-            users.start();
-            long begun = System.nanoTime();
-            long looks = Math.max(Trend.FEWEST, Duration.ofMinutes(minutes).dividedBy(INTERVAL));
-            for (int look = 1; look <= looks; look++) {
-                restartSome(look, clusters, nodes);
-                long left = begun + look * INTERVAL.toNanos() - System.nanoTime();
-                TimeUnit.NANOSECONDS.sleep(Math.max(0, left));
+        load.measureMaxRate(WARM_UP_SECONDS);
+        long maxRate = load.measureMaxRate(MAX_RATE_SECONDS);
+        System.out.println("maximum rate is " + maxRate + " requests per second; continuing at half of that");
+        List<ResourceUsage> samples = new ArrayList<>();
+        CompletableFuture<Void> loadFinished = load.start(maxRate);
+        try (ResourceUsageReader reader = ResourceUsageReader.of(gateway.handle());
+                clients) {
+            clients.start();
+            long startedAt = System.nanoTime();
+            long sampleCount =
+                    Math.max(Trend.MIN_SAMPLES, Duration.ofMinutes(minutes).dividedBy(SAMPLE_INTERVAL));
+            for (int sample = 1; sample <= sampleCount; sample++) {
+                cycleNodes(sample, clusters, nodes);
+                long remaining = startedAt + sample * SAMPLE_INTERVAL.toNanos() - System.nanoTime();
+                TimeUnit.NANOSECONDS.sleep(Math.max(0, remaining));
                 samples.add(reader.read());
-                System.out.println(look + "/" + looks + " " + inWords(samples.getLast()));
+                System.out.println(sample + "/" + sampleCount + " " + format(samples.getLast()));
             }
         } finally {
             load.stop();
         }
-        sent.join();
-        System.out.println("other users: " + users.inWords());
-        return conclude(samples, load, leaks(gateway));
+        loadFinished.join();
+        System.out.println("other clients: " + clients.summary());
+        return summarize(samples, load, countLeaks(gateway));
     }
 
-    /** One after the other dies, is found to be dead a second later, and is back at the next look. */
-    private static void restartSome(int look, SoakClusters clusters, List<SoakNode> nodes) throws InterruptedException {
-        int node = look / LOOKS_BETWEEN_DEATHS % nodes.size();
-        if (look % LOOKS_BETWEEN_DEATHS == 0) {
+    /** Kills the nodes in turn. Each is marked unhealthy one second later and restarted at the next sample. */
+    private static void cycleNodes(int sample, SoakClusters clusters, List<SoakNode> nodes)
+            throws InterruptedException {
+        int node = sample / SAMPLES_BETWEEN_KILLS % nodes.size();
+        if (sample % SAMPLES_BETWEEN_KILLS == 0) {
             nodes.get(node).kill();
             TimeUnit.SECONDS.sleep(1);
-            clusters.judge(node, false);
-        } else if (look % LOOKS_BETWEEN_DEATHS == 1 && look > 1) {
+            clusters.setHealth(node, false);
+        } else if (sample % SAMPLES_BETWEEN_KILLS == 1 && sample > 1) {
             nodes.get(node).start();
             TimeUnit.SECONDS.sleep(1);
-            clusters.judge(node, true);
+            clusters.setHealth(node, true);
         }
     }
 
-    private static String inWords(Vitals vitals) {
-        return Arrays.stream(Vitals.Sign.values())
-                .map(sign -> name(sign) + " " + sign.inWords(sign.of(vitals)))
+    private static String format(ResourceUsage usage) {
+        return Arrays.stream(ResourceUsage.Resource.values())
+                .map(resource -> name(resource) + " " + resource.format(resource.of(usage)))
                 .collect(Collectors.joining(", "));
     }
 
-    private static long leaks(GatewayAlone gateway) throws IOException {
-        try (Stream<String> lines = Files.lines(gateway.log())) {
-            return lines.filter(line -> line.contains(LEAK)).count();
+    private static long countLeaks(StandaloneGateway gateway) throws IOException {
+        try (Stream<String> lines = Files.lines(gateway.logFile())) {
+            return lines.filter(line -> line.contains(LEAK_MARKER)).count();
         }
     }
 
-    private Conclusion conclude(List<Vitals> samples, Load load, long leaks) {
-        List<Trend> trends = Arrays.stream(Vitals.Sign.values())
-                .map(sign -> Trend.of(sign, samples))
+    private BenchmarkResult summarize(List<ResourceUsage> samples, SoakLoad load, long leaks) {
+        List<Trend> trends = Arrays.stream(ResourceUsage.Resource.values())
+                .map(resource -> Trend.of(resource, samples))
                 .toList();
         MarkdownTable table = new MarkdownTable("", "Middle third", "Last third", "Flat");
         trends.forEach(trend -> table.row(
-                name(trend.sign()),
-                trend.sign().inWords(trend.middle()),
-                trend.sign().inWords(trend.last()),
+                name(trend.resource()),
+                trend.resource().format(trend.middle()),
+                trend.resource().format(trend.last()),
                 trend.isFlat() ? "yes" : "**no**"));
-        Figures figures = new Figures()
+        ResultLine resultLine = new ResultLine()
                 .add("minutes", minutes)
                 .add("requests", load.requests())
                 .add("failed", load.failed())
                 .add("leaks", leaks);
-        trends.forEach(trend -> figures.add(name(trend.sign()) + "_grown", trend.last() - trend.middle()));
-        return new Conclusion(
-                table, List.of(), figures, leaks == 0 && trends.stream().allMatch(Trend::isFlat));
+        trends.forEach(trend -> resultLine.add(name(trend.resource()) + "_grown", trend.last() - trend.middle()));
+        return new BenchmarkResult(
+                table, List.of(), resultLine, leaks == 0 && trends.stream().allMatch(Trend::isFlat));
     }
 
-    private static String name(Vitals.Sign sign) {
-        return sign.name().toLowerCase(Locale.ROOT);
+    private static String name(ResourceUsage.Resource resource) {
+        return resource.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,13 +1,13 @@
 package dev.holdfast.benchmarks.soak;
 
-import dev.holdfast.benchmarks.alone.OtherServices;
+import dev.holdfast.benchmarks.alone.ClusterStateWriter;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Balancing;
@@ -35,16 +35,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The clusters of the soak test, which together use whatever a gateway can do. All have the same servers for nodes. */
-record SoakClusters(OtherServices services, List<Endpoint> servers) {
+/** The clusters of the soak test, which together use all gateway features. Their nodes share the same servers. */
+record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
 
-    /** Its answers are kept, and its requests copied. */
+    /** Uses response caching and request mirroring. */
     static final String PAGES = "pages";
 
-    /** Its users stay on their nodes, and it finds its limit itself. */
+    /** Uses sticky sessions and an adaptive concurrency limit. */
     static final String SHOP = "shop";
 
-    /** Its nodes speak HTTP/2. */
+    /** Uses HTTP/2 to the nodes. */
     static final String STREAMS = "streams";
 
     private static final String SHADOW = "shadow";
@@ -83,18 +83,18 @@ record SoakClusters(OtherServices services, List<Endpoint> servers) {
     }
 
     private static ClusterSettings.Builder routed(String cluster) {
-        return ClusterSettings.DEFAULT.change().routes(List.of(new Route(Route.ANY_HOST, "/" + cluster)));
+        return ClusterSettings.DEFAULT.toBuilder().routes(List.of(new Route(Route.ANY_HOST, "/" + cluster)));
     }
 
     private void declare(String cluster, ClusterSettings settings) {
         List<Node> nodes = IntStream.range(0, servers.size())
                 .mapToObj(server -> node(cluster, server, servers.get(server)))
                 .toList();
-        services.declare(new ClusterState.Members(
+        stateWriter.declare(new ClusterState.ClusterSnapshot(
                 new Cluster(new ClusterId(cluster), settings, Revision.NONE), nodes, healthy(nodes), Optional.empty()));
     }
 
-    /** A PostgreSQL cluster for all that the gateway can see: it passes on what it doesn't read. */
+    /** Declares a cluster that looks like PostgreSQL to the gateway, which relays bytes without parsing them. */
     private void declareLedger(Endpoint database, int port) {
         PostgresSettings.Listeners listeners = new PostgresSettings.Listeners(
                 Optional.of(port),
@@ -104,15 +104,14 @@ record SoakClusters(OtherServices services, List<Endpoint> servers) {
                 Duration.ZERO,
                 1000,
                 0L);
-        ClusterSettings settings = ClusterSettings.DEFAULT
-                .change()
+        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
                 .redundancy(Redundancy.ACTIVE_PASSIVE)
                 .postgresql(Optional.of(new PostgresSettings(FailoverPolicy.DEFAULT, listeners)))
                 .build();
         ClusterId id = new ClusterId(LEDGER);
         Node primary = node(LEDGER, 0, database);
-        PrimaryRecord record = PrimaryRecord.initial(primary.id(), 1, Synchronous.NONE, Instant.now());
-        services.declare(new ClusterState.Members(
+        PrimaryRecord record = PrimaryRecord.initial(primary.id(), 1, SyncQuorum.NONE, Instant.now());
+        stateWriter.declare(new ClusterState.ClusterSnapshot(
                 new Cluster(id, settings, Revision.NONE),
                 List.of(primary),
                 healthy(List.of(primary)),
@@ -120,15 +119,15 @@ record SoakClusters(OtherServices services, List<Endpoint> servers) {
     }
 
     private static Map<NodeId, NodeHealth> healthy(List<Node> nodes) {
-        return nodes.stream().map(Node::id).collect(Collectors.toMap(Function.identity(), OtherServices::healthy));
+        return nodes.stream().map(Node::id).collect(Collectors.toMap(Function.identity(), ClusterStateWriter::healthy));
     }
 
     private static Node node(String cluster, int server, Endpoint address) {
         return new Node(
                 id(cluster, server),
                 new ClusterId(cluster),
-                OtherServices.REGION,
-                OtherServices.ZONE,
+                ClusterStateWriter.REGION,
+                ClusterStateWriter.ZONE,
                 address,
                 Node.DEFAULT_WEIGHT,
                 FailoverTraits.DEFAULT,
@@ -142,8 +141,8 @@ record SoakClusters(OtherServices services, List<Endpoint> servers) {
         return new NodeId(cluster + "-" + (server + 1));
     }
 
-    /** Decides on the nodes of that server in all clusters, as observers would. */
-    void judge(int server, boolean healthy) {
-        WEB.forEach(cluster -> services.judge(new ClusterId(cluster), id(cluster, server), healthy));
+    /** Sets the health of the server's nodes in all clusters, as the observers would. */
+    void setHealth(int server, boolean healthy) {
+        WEB.forEach(cluster -> stateWriter.setHealth(new ClusterId(cluster), id(cluster, server), healthy));
     }
 }

@@ -20,18 +20,21 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.resources.LoopResources;
 
-/** A server that can be killed and started again, and does what its path says: {@code large}, {@code slow}, {@code socket}, or answers. */
+/**
+ * A backend that can be killed and restarted. The path selects the response: {@code large}, {@code slow},
+ * {@code socket}, or otherwise a small page.
+ */
 final class SoakNode implements AutoCloseable {
 
     private static final LoopResources THREADS = LoopResources.create("node", 1, true);
 
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration SLOW = Duration.ofMillis(300);
+    private static final Duration SLOW_RESPONSE_DELAY = Duration.ofMillis(300);
 
-    private static final int PARTS_OF_LARGE = 64;
+    private static final int LARGE_RESPONSE_CHUNKS = 64;
 
-    private static final byte[] PART = "x".repeat(16 * 1024).getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CHUNK = "x".repeat(16 * 1024).getBytes(StandardCharsets.US_ASCII);
 
     private static final byte[] PAGE = "x".repeat(1000).getBytes(StandardCharsets.US_ASCII);
 
@@ -53,32 +56,34 @@ final class SoakNode implements AutoCloseable {
                     connections.add(channel);
                     channel.closeFuture().addListener(closed -> connections.remove(channel));
                 })
-                .handle(SoakNode::answer)
-                .bindNow(LIMIT);
+                .handle(SoakNode::handle)
+                .bindNow(TIMEOUT);
     }
 
-    private static Publisher<Void> answer(HttpServerRequest request, HttpServerResponse response) {
+    private static Publisher<Void> handle(HttpServerRequest request, HttpServerResponse response) {
         String path = request.path();
         if (path.endsWith("/socket")) {
             return response.sendWebsocket(
                     (in, out) -> out.sendObject(in.receiveFrames().map(frame -> frame.retain())));
         }
-        // Also what it sends goes to its end, or the connection could not be used again.
+        // Consume the request body, or the connection cannot be reused.
         Mono<Void> received = request.receive().then();
         if (path.endsWith("/large")) {
             return received.thenMany(response.send(Flux.fromStream(
-                    () -> IntStream.range(0, PARTS_OF_LARGE).mapToObj(part -> Unpooled.wrappedBuffer(PART)))));
+                    () -> IntStream.range(0, LARGE_RESPONSE_CHUNKS).mapToObj(part -> Unpooled.wrappedBuffer(CHUNK)))));
         }
         response.header("cache-control", "max-age=2");
         Mono<Void> page = Mono.defer(() ->
                 Mono.from(response.sendObject(Unpooled.wrappedBuffer(PAGE)).then()));
-        return path.endsWith("/slow") ? received.then(Mono.delay(SLOW)).then(page) : received.then(page);
+        return path.endsWith("/slow")
+                ? received.then(Mono.delay(SLOW_RESPONSE_DELAY)).then(page)
+                : received.then(page);
     }
 
-    /** Nothing listens any more, and every connection is gone. */
+    /** Closes the listener and all connections. */
     void kill() {
         if (server != null) {
-            server.disposeNow(LIMIT);
+            server.disposeNow(TIMEOUT);
             server = null;
         }
         connections.forEach(channel -> channel.close().syncUninterruptibly());

@@ -4,32 +4,32 @@ import dev.holdfast.benchmarks.Median;
 import java.util.List;
 
 /**
- * How a sign has developed, by the medians of the middle and the last third of its samples. The first third is for what a process
- * takes once, when it gets to know its work.
+ * The trend of a resource, based on the medians of the middle and last third of the samples. The first third is ignored
+ * as warm-up.
  */
-record Trend(Vitals.Sign sign, long middle, long last) {
+record Trend(ResourceUsage.Resource resource, long middle, long last) {
 
-    /** Three samples are the least. */
-    static final int FEWEST = 3;
+    /** One sample per third. */
+    static final int MIN_SAMPLES = 3;
 
-    /** A leak that matters adds more in a third of the time. */
-    private static final int PERCENT_BY_CHANCE = 5;
+    /** A significant leak grows by more than this in a third of the run. */
+    private static final int TOLERANCE_PERCENT = 5;
 
-    /** @param samples in the order in which they were taken */
-    static Trend of(Vitals.Sign sign, List<Vitals> samples) {
+    /** Computes the trend of the samples, which must be in chronological order. */
+    static Trend of(ResourceUsage.Resource resource, List<ResourceUsage> samples) {
         int third = samples.size() / 3;
         return new Trend(
-                sign,
-                median(sign, samples.subList(third, 2 * third)),
-                median(sign, samples.subList(2 * third, samples.size())));
+                resource,
+                median(resource, samples.subList(third, 2 * third)),
+                median(resource, samples.subList(2 * third, samples.size())));
     }
 
-    private static long median(Vitals.Sign sign, List<Vitals> samples) {
-        return Median.of(samples.stream().mapToLong(sign::of));
+    private static long median(ResourceUsage.Resource resource, List<ResourceUsage> samples) {
+        return Median.of(samples.stream().mapToLong(resource::of));
     }
 
-    /** Whether it has not grown by more than chance. */
+    /** Returns whether the growth is within the tolerance for noise. */
     boolean isFlat() {
-        return last - middle <= Math.max(sign.chance(), middle * PERCENT_BY_CHANCE / 100);
+        return last - middle <= Math.max(resource.tolerance(), middle * TOLERANCE_PERCENT / 100);
     }
 }

@@ -1,4 +1,4 @@
-/** Whether a gateway that does everything at once, for long, keeps more and more. */
+/** Checks that a gateway does not leak resources under a long, mixed workload. */
 @NullMarked
 package dev.holdfast.benchmarks.soak;
 

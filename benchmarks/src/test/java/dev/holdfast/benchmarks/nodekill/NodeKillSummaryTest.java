@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 class NodeKillSummaryTest {
 
     @Test
-    void eachContenderHasItsErrorsAndTheMediansOfItsLatenciesAndNoErrorIsQuick() {
+    void reportsErrorsAndMedianLatenciesWithoutCountingErrorsAsFast() {
         NodeKillSummary summary = new NodeKillSummary(List.of(
-                run(Holdfast.NAME, 40, 200),
-                run(Holdfast.NAME, 60, 200),
-                run(Holdfast.NAME, 1, 502),
+                run(HoldfastProxy.NAME, 40, 200),
+                run(HoldfastProxy.NAME, 60, 200),
+                run(HoldfastProxy.NAME, 1, 502),
                 run("scg", 7, 200)));
 
-        assertThat(summary.figures())
+        assertThat(summary.resultLine())
                 .hasToString("kill_errors=1 kill_p99_ms=60 kill_p999_ms=60 kill_longest_ms=60"
                         + " scg_kill_errors=0 scg_kill_p99_ms=7 scg_kill_p999_ms=7 scg_kill_longest_ms=7");
         assertThat(summary.table().lines())
@@ -32,10 +32,10 @@ class NodeKillSummaryTest {
                 .endsWith("| 7 ms          |");
     }
 
-    /** 99 quick answers and one that is as slow as given. */
-    private static NodeRun run(String contender, int slowest, int status) {
+    /** Returns a run with 99 fast responses and one with the given latency and status. */
+    private static NodeFaultRun run(String contender, int slowest, int status) {
         Stream<Outcome> quick = IntStream.range(0, 99).mapToObj(number -> outcome(1, 200));
-        return new NodeRun(
+        return new NodeFaultRun(
                 contender,
                 NodeFault.KILL,
                 new LoadReport(Stream.concat(quick, Stream.of(outcome(slowest, status)))

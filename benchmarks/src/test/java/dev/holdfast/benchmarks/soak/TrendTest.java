@@ -11,33 +11,34 @@ class TrendTest {
 
     private static final int SAMPLES = 120;
 
-    private static final long BEGINNING = 100 * Vitals.MEBIBYTE;
+    private static final long INITIAL_HEAP = 100 * ResourceUsage.MEBIBYTE;
 
     @Test
-    void whatOnlyGrowsAtFirstIsFlat() {
-        assertThat(heap(look -> BEGINNING + Math.min(look, 30) * Vitals.MEBIBYTE)
+    void initialGrowthIsFlat() {
+        assertThat(heap(sample -> INITIAL_HEAP + Math.min(sample, 30) * ResourceUsage.MEBIBYTE)
                         .isFlat())
                 .isTrue();
     }
 
     @Test
-    void whatGrowsAllTheTimeIsNot() {
-        assertThat(heap(look -> BEGINNING + look * Vitals.MEBIBYTE / 4).isFlat())
+    void continuousGrowthIsNotFlat() {
+        assertThat(heap(sample -> INITIAL_HEAP + sample * ResourceUsage.MEBIBYTE / 4)
+                        .isFlat())
                 .isFalse();
     }
 
     @Test
-    void aFewOutliersDontCount() {
-        assertThat(heap(look -> look % 10 == 0 && look > 80 ? 5 * BEGINNING : BEGINNING)
+    void ignoresFewOutliers() {
+        assertThat(heap(sample -> sample % 10 == 0 && sample > 80 ? 5 * INITIAL_HEAP : INITIAL_HEAP)
                         .isFlat())
                 .isTrue();
     }
 
     private static Trend heap(LongUnaryOperator size) {
-        List<Vitals> samples = LongStream.range(0, SAMPLES)
+        List<ResourceUsage> samples = LongStream.range(0, SAMPLES)
                 .map(size)
-                .mapToObj(heap -> new Vitals(heap, 0, 0, 0, 0))
+                .mapToObj(heap -> new ResourceUsage(heap, 0, 0, 0, 0))
                 .toList();
-        return Trend.of(Vitals.Sign.HEAP, samples);
+        return Trend.of(ResourceUsage.Resource.HEAP, samples);
     }
 }

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.agent;
 
-import dev.holdfast.failover.driver.Driver;
+import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.promotion.AgentReport;
-import dev.holdfast.failover.promotion.Order;
+import dev.holdfast.failover.promotion.NodeCommand;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -11,47 +11,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Drives PostgreSQL servers by the agents beside them. */
-public final class PostgresDriver implements Driver {
+/** Controls PostgreSQL servers through their node agents. */
+public final class PostgresDriver implements ClusterDriver {
 
-    private final AgentWatch watch;
-    private final AgentOrders orders;
-    private Addresses addresses = Addresses.of(List.of());
+    private final AgentStatusPoller statusPoller;
+    private final AgentCommandDispatcher dispatcher;
+    private NodeAddresses addresses = NodeAddresses.of(List.of());
 
-    public PostgresDriver(AgentWatch watch, AgentOrders orders) {
-        this.watch = watch;
-        this.orders = orders;
+    public PostgresDriver(AgentStatusPoller statusPoller, AgentCommandDispatcher dispatcher) {
+        this.statusPoller = statusPoller;
+        this.dispatcher = dispatcher;
     }
 
     @Override
-    public boolean fits(ClusterSettings settings) {
+    public boolean supports(ClusterSettings settings) {
         return settings.postgresql().isPresent();
     }
 
     @Override
-    public void follow(ClusterState.Members members, Optional<PrimaryRecord> record) {
-        addresses = Addresses.of(members.nodes());
-        watch.follow(
-                addresses.agents(), record.map(known -> known.number().epoch()).orElse(0L));
+    public void track(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
+        addresses = NodeAddresses.of(clusterSnapshot.nodes());
+        statusPoller.track(
+                addresses.agents(),
+                record.map(known -> known.fencingToken().epoch()).orElse(0L));
     }
 
     @Override
-    public Map<NodeId, AgentReport> reports(ClusterState.Members members, Optional<PrimaryRecord> record) {
-        return watch.reports();
+    public Map<NodeId, AgentReport> reports(
+            ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
+        return statusPoller.reports();
     }
 
     @Override
-    public boolean hasAskedAll() {
-        return watch.hasAskedAll();
+    public boolean hasPolledAllNodes() {
+        return statusPoller.hasPolledAllNodes();
     }
 
     @Override
-    public void give(Order order, Outcome outcome) {
-        orders.give(order, addresses, outcome::ended);
+    public void dispatch(NodeCommand nodeCommand, CompletionListener listener) {
+        dispatcher.dispatch(nodeCommand, addresses, listener::onCompleted);
     }
 
     @Override
     public void close() {
-        watch.close();
+        statusPoller.close();
     }
 }

@@ -1,4 +1,4 @@
-/** Asks the agents beside PostgreSQL nodes how they are, and gives them orders. */
+/** Polls the agents of PostgreSQL nodes and sends commands to them. */
 @NullMarked
 package dev.holdfast.failover.agent;
 

@@ -1,4 +1,4 @@
-/** Calls the other services, the gateways and restart hooks; every call has a timeout. */
+/** Clients for the other services, the gateways and hooks. Every request has a timeout. */
 @NullMarked
 package dev.holdfast.failover.client;
 

@@ -1,23 +1,23 @@
 package dev.holdfast.failover.command;
 
-import dev.holdfast.failover.operation.Limits;
+import dev.holdfast.failover.operation.OperationTimeouts;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.write.Idempotency;
+import dev.holdfast.platform.write.IdempotencyHandler;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Wires the API of operations. */
+/** Configures the beans of the operations API. */
 @Configuration(proxyBeanMethods = false)
 class CommandConfiguration {
 
     @Bean
-    OperationDesk operationDesk(Limits limits) {
-        return new OperationDesk(limits, UUID::randomUUID);
+    OperationCommands operationCommands(OperationTimeouts operationTimeouts) {
+        return new OperationCommands(operationTimeouts, UUID::randomUUID);
     }
 
     @Bean
-    OperationAnswers operationAnswers(ClusterStateStore store, Idempotency idempotency) {
-        return new OperationAnswers(store, idempotency);
+    OperationRequestExecutor operationRequestExecutor(ClusterStateStore store, IdempotencyHandler idempotency) {
+        return new OperationRequestExecutor(store, idempotency);
     }
 }

@@ -6,16 +6,16 @@ import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 
 /**
- * Says what was done.
+ * Confirms a manual restart.
  *
- * @param node the one that was restarted; needed when several wait, and wise always, so that a repeated confirmation
- *     can't be taken for the next node's
+ * @param node the restarted node. Required if several nodes are waiting, and always recommended, so that a repeated
+ *     request cannot confirm the next node.
  */
 public record ConfirmRequest(Optional<NodeId> node) {
 
     static final ConfirmRequest EMPTY = new ConfirmRequest(Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
     public ConfirmRequest {
         node = requireNonNullElse(node, Optional.empty());
     }

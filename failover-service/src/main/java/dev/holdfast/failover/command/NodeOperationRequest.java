@@ -11,23 +11,25 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * What may be said about an operation on one node.
+ * Options for an operation on one node.
  *
- * @param reason for the journal; required with {@code force=true}
- * @param timeout for the node's requests to end (default: the cluster's {@code drainTimeout}) or, when it is enabled, for
- *     it to take traffic
+ * @param reason recorded in the journal; required with {@code force=true}
+ * @param timeout how long to wait for in-flight requests (default: the cluster's {@code drainTimeout}) or, when
+ *     enabling the node, for it to receive traffic
  */
 public record NodeOperationRequest(
-        Optional<@Size(max = MAX_REASON) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+        Optional<
+                        @Size(max = MAX_REASON_LENGTH)
+                        @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason,
         Optional<@DurationMin(millis = 1) @DurationMax(days = 1) Duration> timeout) {
 
-    /** Leaves room for the operation's name in what region-service is told, which takes 500 characters. */
-    static final int MAX_REASON = 400;
+    /** Leaves room for the operation's name in the reason sent to region-service, which allows 500 characters. */
+    static final int MAX_REASON_LENGTH = 400;
 
     static final NodeOperationRequest EMPTY = new NodeOperationRequest(Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
     public NodeOperationRequest {
         reason = requireNonNullElse(reason, Optional.empty());
         timeout = requireNonNullElse(timeout, Optional.empty());

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an operation would do, had it been started.
+ * The plan of an operation, returned by a dry run.
  *
- * @param steps in the order in which they would begin
+ * @param steps the steps in the order in which they would start
  */
 public record OperationPlanView(
         OperationType type,

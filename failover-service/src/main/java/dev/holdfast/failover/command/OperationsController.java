@@ -8,8 +8,8 @@ import dev.holdfast.failover.operation.Trigger;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
@@ -34,20 +34,20 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows operations, and takes an operator's word on them. */
+/** Lists, confirms and cancels operations. */
 @RestController
 @RequestMapping(path = "/api/v1/operations", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Operations")
 class OperationsController {
 
     private final ClusterStateStore store;
-    private final OperationDesk desk;
-    private final OperationAnswers answers;
+    private final OperationCommands commands;
+    private final OperationRequestExecutor executor;
 
-    OperationsController(ClusterStateStore store, OperationDesk desk, OperationAnswers answers) {
+    OperationsController(ClusterStateStore store, OperationCommands commands, OperationRequestExecutor executor) {
         this.store = store;
-        this.desk = desk;
-        this.answers = answers;
+        this.commands = commands;
+        this.executor = executor;
     }
 
     @GetMapping
@@ -75,8 +75,10 @@ class OperationsController {
     @Operation(operationId = "getOperation", summary = "Get an operation")
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<OperationView> operation(@PathVariable OperationId id) {
-        dev.holdfast.model.operation.Operation operation = store.read(view -> desk.require(view, id));
-        return ResponseEntity.ok().eTag(OperationAnswers.tag(operation)).body(OperationView.of(operation));
+        dev.holdfast.model.operation.Operation operation = store.read(view -> commands.requireOperation(view, id));
+        return ResponseEntity.ok()
+                .eTag(OperationRequestExecutor.eTag(operation))
+                .body(OperationView.of(operation));
     }
 
     @PostMapping("/{id}/cancel")
@@ -85,7 +87,7 @@ class OperationsController {
             are changed.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> cancel(@PathVariable OperationId id, WriteRequest request) {
-        return tell(request, "", id, new Trigger.Cancel(Caller.current().name()));
+        return applyTrigger(request, "", id, new Trigger.Cancel(Caller.current().name()));
     }
 
     @PostMapping("/{id}/confirm")
@@ -99,19 +101,21 @@ class OperationsController {
             @Valid @RequestBody(required = false) @Nullable ConfirmRequest body,
             WriteRequest request) {
         ConfirmRequest confirmed = body == null ? ConfirmRequest.EMPTY : body;
-        return tell(request, confirmed, id, new Trigger.Confirm(Caller.current().name(), confirmed.node()));
+        return applyTrigger(
+                request, confirmed, id, new Trigger.Confirm(Caller.current().name(), confirmed.node()));
     }
 
-    private ResponseEntity<?> tell(WriteRequest request, Object body, OperationId id, Trigger trigger) {
-        return answers.perform(
+    private ResponseEntity<?> applyTrigger(WriteRequest request, Object body, OperationId id, Trigger trigger) {
+        return executor.execute(
                 request,
                 body,
                 change -> {
                     request.preconditions()
                             .require(
-                                    "the operation " + id,
-                                    Optional.of(desk.require(change, id).version()));
-                    return desk.tell(change, id, trigger);
+                                    "operation " + id,
+                                    Optional.of(commands.requireOperation(change, id)
+                                            .version()));
+                    return commands.applyTrigger(change, id, trigger);
                 },
                 OperationView::of);
     }
@@ -120,7 +124,8 @@ class OperationsController {
         try {
             return new Revision(Long.parseLong(after));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.ofField(ProblemCode.MALFORMED_REQUEST, "after", "is what a page gave as its next");
+            throw ProblemException.ofField(
+                    ProblemCode.MALFORMED_REQUEST, "after", "must be the value of `next` from the previous page");
         }
     }
 }

@@ -17,20 +17,20 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * What may be said about a rolling restart.
+ * Options for a rolling restart.
  *
- * @param maxUnavailable how many nodes may be out of service at a time; default 1
- * @param reason for the journal; required with {@code force=true}
- * @param nodes the only ones to restart, in whatever admin state; default: every enabled node of the cluster
- * @param restartTimeout for each node to be restarted, and again for it to answer its checks
- * @param healthyTimeout for each node to take traffic, or to replicate, after that
- * @param primary how the primary of a PostgreSQL cluster is restarted; default: another node becomes primary first
+ * @param maxUnavailable the maximum number of nodes out of service at a time; default 1
+ * @param reason recorded in the journal; required with {@code force=true}
+ * @param nodes the nodes to restart, regardless of admin state; default: all enabled nodes of the cluster
+ * @param restartTimeout how long to wait for each node to restart, and again for it to pass its health checks
+ * @param healthyTimeout how long to wait after that for each node to receive traffic or to replicate
+ * @param primary how to restart the primary of a PostgreSQL cluster; default: switch over first
  */
 public record RollingRestartRequest(
         @Min(1) @Max(1000) Integer maxUnavailable,
 
         Optional<
-                        @Size(max = NodeOperationRequest.MAX_REASON)
+                        @Size(max = NodeOperationRequest.MAX_REASON_LENGTH)
                         @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason,
 
@@ -42,7 +42,7 @@ public record RollingRestartRequest(
     static final RollingRestartRequest EMPTY = new RollingRestartRequest(
             1, Optional.empty(), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
     public RollingRestartRequest {
         maxUnavailable = requireNonNullElse(maxUnavailable, 1);
         reason = requireNonNullElse(reason, Optional.empty());

@@ -12,16 +12,16 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * What may be said about the restart of a PostgreSQL server.
+ * Options for restarting a PostgreSQL server.
  *
- * @param reason for the journal; required with {@code force=true}
- * @param primary how a primary is restarted; default: another node becomes primary first
- * @param restartTimeout for the server to be restarted; default 5 min, of a primary in its place 1 min
- * @param healthyTimeout for it to replicate after that
+ * @param reason recorded in the journal; required with {@code force=true}
+ * @param primary how to restart a primary; default: switch over first
+ * @param restartTimeout how long to wait for the restart; default 5 min, or 1 min for a primary restarted in place
+ * @param healthyTimeout how long to wait after that for the server to replicate
  */
 public record ServerRestartRequest(
         Optional<
-                        @Size(max = NodeOperationRequest.MAX_REASON)
+                        @Size(max = NodeOperationRequest.MAX_REASON_LENGTH)
                         @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason,
         PrimaryRestart primary,
@@ -31,7 +31,7 @@ public record ServerRestartRequest(
     static final ServerRestartRequest EMPTY =
             new ServerRestartRequest(Optional.empty(), PrimaryRestart.SWITCHOVER, Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
     public ServerRestartRequest {
         reason = requireNonNullElse(reason, Optional.empty());
         primary = requireNonNullElse(primary, PrimaryRestart.SWITCHOVER);

@@ -1,4 +1,4 @@
-/** The API by which operations are started, watched, confirmed and cancelled. */
+/** The API for starting, monitoring, confirming and canceling operations. */
 @NullMarked
 package dev.holdfast.failover.command;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.config;
 
-import dev.holdfast.failover.publication.dns.DnsServer;
+import dev.holdfast.failover.publication.dns.DnsClient;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -21,14 +21,14 @@ import org.xbill.DNS.TSIG;
 import org.xbill.DNS.TextParseException;
 
 /**
- * The DNS server to which the endpoints of clusters are published. Without a server none is.
+ * The DNS server to which cluster endpoints are published. If no server is set, nothing is published to DNS.
  *
- * @param server host name or address of the primary server of the zones
- * @param keyName of the key that signs updates (TSIG)
- * @param algorithm of the key
- * @param secret of the key, in Base64
- * @param secretFile that holds the secret, in Base64, in its place
- * @param timeout of one answer
+ * @param server the host name or address of the zones' primary server
+ * @param keyName the name of the TSIG key that signs updates
+ * @param algorithm the algorithm of the key
+ * @param secret the Base64-encoded secret of the key
+ * @param secretFile a file that contains the Base64-encoded secret, as an alternative to {@code secret}
+ * @param timeout the response timeout
  */
 @ConfigurationProperties("holdfast.failover.dns")
 @Validated
@@ -43,13 +43,13 @@ record DnsSettings(
         @DefaultValue("2s") @NotNull @DurationMin(millis = 50) @DurationMax(seconds = 30)
         Duration timeout) {
 
-    /** How messages are signed. */
+    /** The TSIG signature algorithm. */
     enum Algorithm {
         HMAC_SHA256,
         HMAC_SHA384,
         HMAC_SHA512;
 
-        private Name inDns() {
+        private Name tsigName() {
             return switch (this) {
                 case HMAC_SHA256 -> TSIG.HMAC_SHA256;
                 case HMAC_SHA384 -> TSIG.HMAC_SHA384;
@@ -60,46 +60,53 @@ record DnsSettings(
 
     DnsSettings {
         if (server.isPresent() && keyName.isEmpty()) {
-            throw new IllegalArgumentException("holdfast.failover.dns.server needs holdfast.failover.dns.key-name");
+            throw new IllegalArgumentException("holdfast.failover.dns.server requires holdfast.failover.dns.key-name");
         }
         if (server.isPresent() && secret.isPresent() == secretFile.isPresent()) {
             throw new IllegalArgumentException(
-                    "holdfast.failover.dns.server needs one of holdfast.failover.dns.secret and"
+                    "holdfast.failover.dns.server requires exactly one of holdfast.failover.dns.secret and"
                             + " holdfast.failover.dns.secret-file");
         }
     }
 
-    /** The server; a secret or key name that can't be used is an {@link IllegalArgumentException}. */
-    Optional<DnsServer> toServer() {
-        return server.map(host -> new DnsServer(host, port, key(), timeout));
+    /**
+     * Returns the configured server, if any.
+     *
+     * @throws IllegalArgumentException if the secret or key name is invalid
+     */
+    Optional<DnsClient> toServer() {
+        return server.map(host -> new DnsClient(host, port, key(), timeout));
     }
 
     private TSIG key() {
         String name = keyName.orElseThrow();
         try {
-            return new TSIG(algorithm.inDns(), Name.fromString(name, Name.root), decoded());
+            return new TSIG(algorithm.tsigName(), Name.fromString(name, Name.root), decodeSecret());
         } catch (TextParseException e) {
-            throw new IllegalArgumentException("holdfast.failover.dns.key-name is no name in the DNS: " + name, e);
+            throw new IllegalArgumentException(
+                    "holdfast.failover.dns.key-name must be a valid DNS name (got " + name + ")", e);
         }
     }
 
-    private byte[] decoded() {
+    private byte[] decodeSecret() {
         try {
-            return Base64.getDecoder().decode(secret.orElseGet(this::inFile).strip());
+            return Base64.getDecoder()
+                    .decode(secret.orElseGet(this::readSecretFile).strip());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("the secret of holdfast.failover.dns is not Base64", e);
+            throw new IllegalArgumentException(
+                    "holdfast.failover.dns.secret or the content of secret-file is not Base64", e);
         }
     }
 
-    private String inFile() {
+    private String readSecretFile() {
         try {
             return Files.readString(Path.of(secretFile.orElseThrow()));
         } catch (IOException e) {
-            throw new UncheckedIOException("holdfast.failover.dns.secret-file can't be read", e);
+            throw new UncheckedIOException("cannot read holdfast.failover.dns.secret-file", e);
         }
     }
 
-    /** Leaves the secret out. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "DnsSettings[server=" + server + ", port=" + port + ", keyName=" + keyName + ", algorithm=" + algorithm

@@ -3,20 +3,20 @@ package dev.holdfast.failover.config;
 import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.client.HttpClients;
-import dev.holdfast.failover.agent.AgentCalls;
-import dev.holdfast.failover.agent.AgentSurvey;
-import dev.holdfast.failover.client.WebCalls;
-import dev.holdfast.failover.primary.FailoverDesk;
-import dev.holdfast.failover.primary.PrimaryLoop;
-import dev.holdfast.failover.primary.PrimaryRunner;
+import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.client.HookClientFactory;
+import dev.holdfast.failover.primary.ClusterOwnershipReconciler;
+import dev.holdfast.failover.primary.FailoverCommands;
+import dev.holdfast.failover.primary.PrimaryControlLoop;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.spare.SpareMetrics;
-import dev.holdfast.failover.spare.SpareRunner;
+import dev.holdfast.failover.spare.SpareReconciler;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Leases;
-import dev.holdfast.model.topology.Endpoint;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.time.Duration;
@@ -31,38 +31,38 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
 
-/** Wires the keeping of primaries. */
+/** Configures the beans that reconcile primaries. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({FailoverSettings.class, AccessSettings.class})
 class FailoverConfiguration {
 
     @Bean
-    AgentCalls agentCalls(RestClient.Builder builder, FailoverSettings settings, AccessSettings access) {
+    AgentClientFactory agentCalls(RestClient.Builder builder, FailoverSettings settings, AccessSettings access) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
         Map<Endpoint, AgentApi> agents = new ConcurrentHashMap<>();
-        return new AgentCalls() {
+        return new AgentClientFactory() {
             @Override
-            public AgentApi at(Endpoint address) {
-                return agents.computeIfAbsent(address, each -> at(each, settings.answerTimeout()));
+            public AgentApi clientFor(Endpoint address) {
+                return agents.computeIfAbsent(address, each -> clientFor(each, settings.responseTimeout()));
             }
 
             @Override
-            public AgentApi at(Endpoint address, Duration timeout) {
+            public AgentApi clientFor(Endpoint address, Duration timeout) {
                 return clients.service(AgentApi.class, URI.create("http://" + address), timeout);
             }
         };
     }
 
     @Bean
-    WebCalls hookCalls(RestClient.Builder builder, FailoverSettings settings) {
-        return new HttpClients(builder, settings.connectTimeout(), Optional.empty())::plain;
+    HookClientFactory hookCalls(RestClient.Builder builder, FailoverSettings settings) {
+        return new HttpClients(builder, settings.connectTimeout(), Optional.empty())::unauthenticated;
     }
 
-    /** One virtual thread for each order under way; the nodes of all clusters bound how many there are. */
+    /** Uses one virtual thread per in-flight command. The total number of nodes bounds the thread count. */
     @Bean(destroyMethod = "shutdownNow")
-    ExecutorService agentOrders() {
+    ExecutorService agentCommandExecutor() {
         return Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("agent-order-", 0).factory());
+                Thread.ofVirtual().name("agent-command-", 0).factory());
     }
 
     @Bean(initMethod = "start", destroyMethod = "close")
@@ -74,13 +74,13 @@ class FailoverConfiguration {
     }
 
     @Bean
-    AgentSurvey agentSurvey(AgentCalls agentCalls) {
-        return new AgentSurvey(agentCalls, System::nanoTime);
+    ClusterAgentClient agentSurvey(AgentClientFactory agentClientFactory) {
+        return new ClusterAgentClient(agentClientFactory, System::nanoTime);
     }
 
     @Bean
-    FailoverDesk failoverDesk(ClusterStateStore store, AgentSurvey agentSurvey) {
-        return new FailoverDesk(store, agentSurvey);
+    FailoverCommands failoverCommands(ClusterStateStore store, ClusterAgentClient clusterAgentClient) {
+        return new FailoverCommands(store, clusterAgentClient);
     }
 
     @Bean
@@ -89,30 +89,33 @@ class FailoverConfiguration {
     }
 
     @Bean(initMethod = "start")
-    PrimaryLoop primaryLoop(
+    PrimaryControlLoop primaryLoop(
             ClusterStateStore store,
             Leases leases,
             ClusterStateReplica replica,
-            AgentCalls agentCalls,
-            WebCalls hookCalls,
-            ExecutorService agentOrders,
+            AgentClientFactory agentClientFactory,
+            HookClientFactory hookCalls,
+            ExecutorService agentCommandExecutor,
             FailoverMetrics failoverMetrics,
             MeterRegistry registry,
             FailoverSettings settings) {
-        PrimaryRunner.SharedState shared = new PrimaryRunner.SharedState(store, leases, replica);
-        PrimaryRunner.Reach reach = new PrimaryRunner.Reach(agentCalls, hookCalls, agentOrders);
-        PrimaryRunner.Self self = new PrimaryRunner.Self(holder(), System::nanoTime, failoverMetrics);
-        return new PrimaryLoop(
+        ClusterOwnershipReconciler.SharedState shared =
+                new ClusterOwnershipReconciler.SharedState(store, leases, replica);
+        ClusterOwnershipReconciler.Clients clients =
+                new ClusterOwnershipReconciler.Clients(agentClientFactory, hookCalls, agentCommandExecutor);
+        ClusterOwnershipReconciler.ReplicaContext replicaContext =
+                new ClusterOwnershipReconciler.ReplicaContext(leaseHolder(), System::nanoTime, failoverMetrics);
+        return new PrimaryControlLoop(
                 shared,
-                reach,
+                clients,
                 settings.timings(),
-                self,
+                replicaContext,
                 Thread.ofPlatform().name("primaries").factory(),
-                new SpareRunner(shared, reach, settings.timings(), self, new SpareMetrics(registry)));
+                new SpareReconciler(shared, clients, settings.timings(), replicaContext, new SpareMetrics(registry)));
     }
 
-    /** A name for leases that no other replica has, and that tells an operator which process it is. */
-    static String holder() {
+    /** Returns a lease holder name that is unique among replicas and identifies this process to an operator. */
+    static String leaseHolder() {
         return "failover-service " + ProcessHandle.current().pid() + " " + UUID.randomUUID();
     }
 }

@@ -10,13 +10,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * How the primaries of clusters are kept.
+ * Settings for reconciling cluster primaries.
  *
- * @param tickInterval from one look at a cluster to the next, when nothing calls for one before
- * @param leaseTimeToLive how long a replica that died keeps the others from going on with its clusters
- * @param pollInterval from one question to an agent to the next
- * @param connectTimeout of a connection to an agent
- * @param answerTimeout of an agent's answer; an order that takes longer goes on and is asked after
+ * @param tickInterval the interval between reconciliations of a cluster, unless one is triggered earlier
+ * @param leaseTimeToLive how long after a replica fails until another can take over its clusters
+ * @param pollInterval the interval between polls of an agent
+ * @param connectTimeout the timeout for connecting to an agent
+ * @param responseTimeout the timeout for an agent's response; a command that takes longer continues and is polled
  */
 @ConfigurationProperties("holdfast.failover")
 @Validated
@@ -34,13 +34,13 @@ record FailoverSettings(
         Duration connectTimeout,
 
         @DefaultValue("2s") @NotNull @DurationMin(millis = 50) @DurationMax(seconds = 30)
-        Duration answerTimeout) {
+        Duration responseTimeout) {
 
     FailoverSettings {
         if (tickInterval.multipliedBy(3).compareTo(leaseTimeToLive) > 0) {
             throw new IllegalArgumentException("holdfast.failover.lease-time-to-live (" + leaseTimeToLive
                     + ") must be at least three times holdfast.failover.tick-interval (" + tickInterval
-                    + "), or leases run out between two looks");
+                    + "), or leases expire between ticks");
         }
     }
 

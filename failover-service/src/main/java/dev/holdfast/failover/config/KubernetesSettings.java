@@ -13,11 +13,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * The Kubernetes cluster where the endpoints of clusters are published: the one that the service runs in, or that of its
- * kubeconfig.
+ * Settings for publishing endpoints to Kubernetes, in the cluster where the service runs or the one in its kubeconfig.
  *
- * @param enabled whether anything is published there
- * @param timeout of one answer
+ * @param enabled whether to publish to Kubernetes
+ * @param timeout the response timeout
  */
 @ConfigurationProperties("holdfast.failover.kubernetes")
 @Validated
@@ -27,7 +26,10 @@ record KubernetesSettings(
         @DefaultValue("2s") @NotNull @DurationMin(millis = 50) @DurationMax(seconds = 30)
         Duration timeout) {
 
-    /** A client that doesn't repeat anything by itself: what fails is looked at again first. */
+    /**
+     * Creates a client without automatic retries, because the publisher reads the current state again before it
+     * retries.
+     */
     KubernetesClient toClient() {
         int millis = Math.toIntExact(timeout.toMillis());
         Config config = new ConfigBuilder(Config.autoConfigure(null))

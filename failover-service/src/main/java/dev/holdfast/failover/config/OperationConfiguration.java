@@ -8,15 +8,15 @@ import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.discovery.ServiceId;
-import dev.holdfast.failover.client.NodeChecks;
-import dev.holdfast.failover.client.NodeOrders;
-import dev.holdfast.failover.client.RestartHooks;
-import dev.holdfast.failover.operation.Limits;
-import dev.holdfast.failover.primary.FailoverDesk;
-import dev.holdfast.failover.runner.ActionRunner;
+import dev.holdfast.failover.client.AdminStateClient;
+import dev.holdfast.failover.client.NodeProbeClient;
+import dev.holdfast.failover.client.RestartHookClient;
+import dev.holdfast.failover.operation.OperationTimeouts;
+import dev.holdfast.failover.primary.FailoverCommands;
+import dev.holdfast.failover.runner.ActionExecutor;
 import dev.holdfast.failover.runner.OperationLoop;
 import dev.holdfast.failover.runner.OperationMetrics;
-import dev.holdfast.failover.runner.OperationRunner;
+import dev.holdfast.failover.runner.OperationReconciler;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Leases;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,18 +28,18 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
-/** Wires the running of operations. */
+/** Configures the beans that run operations. */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
 @EnableConfigurationProperties({OperationSettings.class, AccessSettings.class})
 class OperationConfiguration {
 
     @Bean
-    Limits operationLimits(OperationSettings settings) {
+    OperationTimeouts operationLimits(OperationSettings settings) {
         return settings.limits();
     }
 
-    /** One virtual thread for each call; the running steps of all operations bound how many there are. */
+    /** Uses one virtual thread per call. The total number of running steps bounds the thread count. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService operationCalls() {
         return Executors.newThreadPerTaskExecutor(
@@ -52,27 +52,27 @@ class OperationConfiguration {
     }
 
     @Bean
-    ActionRunner actionRunner(
+    ActionExecutor actionExecutor(
             RestClient.Builder builder,
             OperationSettings settings,
             ServiceDirectory services,
             AccessSettings access,
             ExecutorService operationCalls,
-            FailoverDesk failoverDesk,
+            FailoverCommands failoverCommands,
             OperationMetrics metrics) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
-        return new ActionRunner(
-                new ActionRunner.Remote(
-                        new NodeOrders(clients.replicas(
+        return new ActionExecutor(
+                new ActionExecutor.Clients(
+                        new AdminStateClient(clients.replicas(
                                 NodesApi.class, services.addresses(ServiceId.REGION), settings.callTimeout())),
-                        new NodeChecks(checkTimeout -> clients.replicas(
+                        new NodeProbeClient(checkTimeout -> clients.replicas(
                                 NodeProbeApi.class,
                                 services.addresses(ServiceId.HEALTH),
                                 checkTimeout.plus(settings.callTimeout()))),
                         clients.byAddress(
                                 GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
-                        new RestartHooks(clients::plain),
-                        failoverDesk::ask),
+                        new RestartHookClient(clients::unauthenticated),
+                        failoverCommands::submit),
                 settings.timings(),
                 operationCalls,
                 System::nanoTime,
@@ -80,27 +80,27 @@ class OperationConfiguration {
     }
 
     @Bean
-    OperationRunner operationRunner(
+    OperationReconciler operationReconciler(
             ClusterStateStore store,
             Leases leases,
-            ActionRunner actions,
+            ActionExecutor actions,
             OperationSettings settings,
             OperationMetrics metrics) {
-        return new OperationRunner(
-                new OperationRunner.SharedState(store, leases),
+        return new OperationReconciler(
+                new OperationReconciler.SharedState(store, leases),
                 actions,
                 settings.limits(),
                 settings.timings(),
-                FailoverConfiguration.holder(),
+                FailoverConfiguration.leaseHolder(),
                 System::nanoTime,
                 metrics);
     }
 
     @Bean(initMethod = "start")
-    OperationLoop operationLoop(ClusterStateStore store, OperationRunner runner, OperationSettings settings) {
+    OperationLoop operationLoop(ClusterStateStore store, OperationReconciler reconciler, OperationSettings settings) {
         return new OperationLoop(
                 store,
-                runner,
+                reconciler,
                 settings.timings(),
                 Thread.ofPlatform().name("operations").factory());
     }

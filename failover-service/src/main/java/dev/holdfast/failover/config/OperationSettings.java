@@ -1,7 +1,7 @@
 package dev.holdfast.failover.config;
 
-import dev.holdfast.failover.operation.Limits;
-import dev.holdfast.failover.runner.RunnerTimings;
+import dev.holdfast.failover.operation.OperationTimeouts;
+import dev.holdfast.failover.runner.OperationTimings;
 import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import org.hibernate.validator.constraints.time.DurationMax;
@@ -11,19 +11,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * How operations are run, and how long their waits may last when a request doesn't say.
+ * Settings for running operations, including the timeouts used when a request specifies none.
  *
- * @param tickInterval from one look at the running operations to the next
- * @param leaseTimeToLive how long a replica that died keeps the others from going on with its operations
- * @param retryDelay before something that failed is tried again
- * @param connectTimeout of a connection to another service, a gateway or a hook
- * @param callTimeout of an answer from another service or a gateway
- * @param orderTimeout until an admin state that was ordered is in the store
- * @param peersTimeout until enough other nodes take traffic for the next one to leave
- * @param restartTimeout until a node has been restarted, and again until it has answered its checks
- * @param confirmationTimeout until an operator confirms a restart by hand
- * @param healthyTimeout until an enabled node takes traffic
- * @param resumeGrace what a running step gets at least after its runner, or the store, was away
+ * @param tickInterval the interval between reconciliations of active operations
+ * @param leaseTimeToLive how long after a replica fails until another can take over its operations
+ * @param retryDelay the delay before retrying after a failure
+ * @param connectTimeout the timeout for connecting to another service, a gateway or a hook
+ * @param callTimeout the timeout for a response from another service or a gateway
+ * @param commandTimeout how long to wait for a requested admin state to be stored
+ * @param peersTimeout how long to wait for enough other serving nodes before taking the next node out of service
+ * @param restartTimeout how long to wait for a node to restart, and again for it to pass its health checks
+ * @param confirmationTimeout how long to wait for an operator to confirm a manual restart
+ * @param healthyTimeout how long to wait for an enabled node to receive traffic
+ * @param resumeGrace the minimum time that a running step gets after an outage of its reconciler or the store
  */
 @ConfigurationProperties("holdfast.operations")
 @Validated
@@ -44,7 +44,7 @@ public record OperationSettings(
         Duration callTimeout,
 
         @DefaultValue("60s") @NotNull @DurationMin(millis = 1) @DurationMax(days = 1)
-        Duration orderTimeout,
+        Duration commandTimeout,
 
         @DefaultValue("2m") @NotNull @DurationMin(millis = 1) @DurationMax(days = 1)
         Duration peersTimeout,
@@ -65,15 +65,16 @@ public record OperationSettings(
         if (tickInterval.multipliedBy(3).compareTo(leaseTimeToLive) > 0) {
             throw new IllegalArgumentException("holdfast.operations.lease-time-to-live (" + leaseTimeToLive
                     + ") must be at least three times holdfast.operations.tick-interval (" + tickInterval
-                    + "), or leases run out between two looks");
+                    + "), or leases expire between ticks");
         }
     }
 
-    Limits limits() {
-        return new Limits(orderTimeout, peersTimeout, restartTimeout, confirmationTimeout, healthyTimeout, resumeGrace);
+    OperationTimeouts limits() {
+        return new OperationTimeouts(
+                commandTimeout, peersTimeout, restartTimeout, confirmationTimeout, healthyTimeout, resumeGrace);
     }
 
-    RunnerTimings timings() {
-        return new RunnerTimings(tickInterval, leaseTimeToLive, retryDelay);
+    OperationTimings timings() {
+        return new OperationTimings(tickInterval, leaseTimeToLive, retryDelay);
     }
 }

@@ -1,25 +1,25 @@
 package dev.holdfast.failover.config;
 
-import dev.holdfast.failover.primary.PrimaryLoop;
-import dev.holdfast.failover.publication.MissingPlace;
-import dev.holdfast.failover.publication.PublicationDesk;
-import dev.holdfast.failover.publication.PublicationLoop;
+import dev.holdfast.failover.primary.PrimaryControlLoop;
+import dev.holdfast.failover.publication.EndpointProvider;
+import dev.holdfast.failover.publication.EndpointProviders;
 import dev.holdfast.failover.publication.PublicationMetrics;
-import dev.holdfast.failover.publication.PublicationPlace;
-import dev.holdfast.failover.publication.PublicationPlaces;
-import dev.holdfast.failover.publication.dns.DnsPlace;
-import dev.holdfast.failover.publication.dns.DnsServer;
-import dev.holdfast.failover.publication.kubernetes.KubernetesPlace;
-import dev.holdfast.failover.publication.kubernetes.LazyClient;
+import dev.holdfast.failover.publication.PublicationQueries;
+import dev.holdfast.failover.publication.PublicationReconciler;
+import dev.holdfast.failover.publication.UnconfiguredEndpointProvider;
+import dev.holdfast.failover.publication.dns.DnsClient;
+import dev.holdfast.failover.publication.dns.DnsEndpointProvider;
+import dev.holdfast.failover.publication.kubernetes.KubernetesEndpointProvider;
+import dev.holdfast.failover.publication.kubernetes.LazyKubernetesClient;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.HeldLease;
-import dev.holdfast.platform.store.Leases;
-import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,22 +30,23 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Wires the publishing of endpoints. */
+/** Configures the beans that publish endpoints. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({PublicationSettings.class, DnsSettings.class, KubernetesSettings.class})
 class PublicationConfiguration {
 
-    /** How long the names of clusters without a primary stay as they are when the replica that keeps them dies. */
-    private static final Duration STEERING_LEASE = Duration.ofSeconds(3);
+    /** How long the records of clusters without a primary are not updated after the replica that owns them fails. */
+    private static final Duration STEERING_LEASE_TTL = Duration.ofSeconds(3);
 
     private static boolean hasPrimary(ClusterState state, ClusterId cluster) {
         return Optional.ofNullable(state.clusters().get(cluster))
-                .filter(members -> members.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE)
+                .filter(clusterSnapshot ->
+                        clusterSnapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE)
                 .isPresent();
     }
 
-    /** While the store is away nobody keeps them, and what is published stays. */
-    private static boolean holds(HeldLease lease) {
+    /** While the store is unavailable, no replica holds the lease and the published endpoints remain unchanged. */
+    private static boolean holdsLease(RenewingLease lease) {
         try {
             return lease.current().isPresent();
         } catch (StoreUnavailableException e) {
@@ -53,27 +54,28 @@ class PublicationConfiguration {
         }
     }
 
-    /** Opens nothing by itself. */
+    /** Does not connect until it is first used. */
     @Bean
-    LazyClient kubernetesClient(KubernetesSettings kubernetesSettings) {
-        return new LazyClient(kubernetesSettings::toClient);
+    LazyKubernetesClient kubernetesClient(KubernetesSettings kubernetesSettings) {
+        return new LazyKubernetesClient(kubernetesSettings::toClient);
     }
 
     @Bean
-    PublicationPlaces publicationPlaces(
+    EndpointProviders endpointProviders(
             DnsSettings dnsSettings,
             KubernetesSettings kubernetesSettings,
-            LazyClient kubernetesClient,
+            LazyKubernetesClient kubernetesClient,
             ClusterStateReplica replica) {
-        Optional<DnsServer> dnsServer = dnsSettings.toServer();
-        Optional<LazyClient> client = kubernetesSettings.enabled() ? Optional.of(kubernetesClient) : Optional.empty();
-        return members -> {
-            ClusterId cluster = members.cluster().id();
-            Optional<Publication> publish = members.cluster().settings().publish();
+        Optional<DnsClient> dnsClient = dnsSettings.toServer();
+        Optional<LazyKubernetesClient> client =
+                kubernetesSettings.enabled() ? Optional.of(kubernetesClient) : Optional.empty();
+        return clusterSnapshot -> {
+            ClusterId cluster = clusterSnapshot.cluster().id();
+            Optional<Publication> publish = clusterSnapshot.cluster().settings().publish();
             return Stream.concat(
                             publish
                                     .flatMap(Publication::dns)
-                                    .map(declared -> dns(cluster, declared, dnsServer, replica))
+                                    .map(declared -> dns(cluster, declared, dnsClient, replica))
                                     .stream(),
                             publish
                                     .flatMap(Publication::kubernetes)
@@ -83,44 +85,46 @@ class PublicationConfiguration {
         };
     }
 
-    private static PublicationPlace dns(
-            ClusterId cluster, Publication.Dns declared, Optional<DnsServer> server, ClusterStateReplica replica) {
-        return server.<PublicationPlace>map(known -> new DnsPlace(cluster, declared, known, replica::state))
-                .orElseGet(
-                        () -> new MissingPlace("DNS zone " + declared.zone(), "dns", "holdfast.failover.dns.server"));
+    private static EndpointProvider dns(
+            ClusterId cluster, Publication.Dns declared, Optional<DnsClient> client, ClusterStateReplica replica) {
+        return client.<EndpointProvider>map(known -> new DnsEndpointProvider(cluster, declared, known, replica::state))
+                .orElseGet(() -> new UnconfiguredEndpointProvider(
+                        "DNS zone " + declared.zone(), "dns", "holdfast.failover.dns.server"));
     }
 
-    private static PublicationPlace kubernetes(
-            ClusterId cluster, Publication.Kubernetes declared, Optional<LazyClient> client) {
-        return client.<PublicationPlace>map(known -> new KubernetesPlace(cluster, declared, known))
-                .orElseGet(() -> new MissingPlace(
+    private static EndpointProvider kubernetes(
+            ClusterId cluster, Publication.Kubernetes declared, Optional<LazyKubernetesClient> client) {
+        return client.<EndpointProvider>map(known -> new KubernetesEndpointProvider(cluster, declared, known))
+                .orElseGet(() -> new UnconfiguredEndpointProvider(
                         "Kubernetes namespace " + declared.namespace(),
                         "kubernetes",
                         "holdfast.failover.kubernetes.enabled"));
     }
 
     @Bean
-    PublicationDesk publicationDesk(ClusterStateStore store, PublicationPlaces publicationPlaces) {
-        return new PublicationDesk(store, publicationPlaces);
+    PublicationQueries publicationQueries(ClusterStateStore store, EndpointProviders endpointProviders) {
+        return new PublicationQueries(store, endpointProviders);
     }
 
     @Bean
-    PublicationLoop publicationLoop(
+    PublicationReconciler publicationLoop(
             ClusterStateStore store,
             Leases leases,
             ClusterStateReplica replica,
-            PrimaryLoop primaryLoop,
-            PublicationPlaces publicationPlaces,
+            PrimaryControlLoop primaryControlLoop,
+            EndpointProviders endpointProviders,
             PublicationSettings settings,
             MeterRegistry registry) {
-        HeldLease steering = new HeldLease(
-                leases, "steering", "failover-service-" + UUID.randomUUID(), STEERING_LEASE, System::nanoTime);
-        return new PublicationLoop(
-                new PublicationLoop.SharedState(
+        RenewingLease steering = new RenewingLease(
+                leases, "steering", "failover-service-" + UUID.randomUUID(), STEERING_LEASE_TTL, System::nanoTime);
+        return new PublicationReconciler(
+                new PublicationReconciler.SharedState(
                         store,
                         replica,
-                        cluster -> hasPrimary(replica.state(), cluster) ? primaryLoop.keeps(cluster) : holds(steering)),
-                publicationPlaces,
+                        cluster -> hasPrimary(replica.state(), cluster)
+                                ? primaryControlLoop.owns(cluster)
+                                : holdsLease(steering)),
+                endpointProviders,
                 settings.timings(),
                 InstantSource.system(),
                 System::nanoTime,

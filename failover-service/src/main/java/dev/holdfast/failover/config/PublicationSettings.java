@@ -10,17 +10,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * How the endpoints of clusters are kept published.
+ * Settings for publishing cluster endpoints.
  *
- * @param lookInterval from one look at what stands published to the next, when nothing has changed
- * @param retryDelay after the first failure; twice as long after each further one
- * @param maxRetryDelay after ever so many failures
+ * @param resyncInterval the interval between reads of the published state when nothing has changed
+ * @param retryDelay the delay after the first failure, doubled after each further failure
+ * @param maxRetryDelay the maximum retry delay
  */
 @ConfigurationProperties("holdfast.failover.publication")
 @Validated
 record PublicationSettings(
         @DefaultValue("30s") @NotNull @DurationMin(millis = 100) @DurationMax(hours = 1)
-        Duration lookInterval,
+        Duration resyncInterval,
 
         @DefaultValue("500ms") @NotNull @DurationMin(millis = 10) @DurationMax(minutes = 1)
         Duration retryDelay,
@@ -28,10 +28,10 @@ record PublicationSettings(
         @DefaultValue("30s") @NotNull @DurationMin(millis = 10) @DurationMax(minutes = 10)
         Duration maxRetryDelay) {
 
-    /** Asks for nothing outside of this process, so it may be asked often. */
-    private static final Duration ATTENTION = Duration.ofMillis(200);
+    /** The ownership check is local to this process, so it can run often. */
+    private static final Duration OWNERSHIP_CHECK_INTERVAL = Duration.ofMillis(200);
 
     PublicationTimings timings() {
-        return new PublicationTimings(lookInterval, retryDelay, maxRetryDelay, ATTENTION);
+        return new PublicationTimings(resyncInterval, retryDelay, maxRetryDelay, OWNERSHIP_CHECK_INTERVAL);
     }
 }

@@ -4,28 +4,32 @@ import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.AgentReport.Role;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.replication.Position;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 
 /**
- * How a node is after a failover.
+ * The state of a node after a failover.
  *
- * @param health what the observers hold of it
- * @param postgres as its agent says; empty when that is silent
- * @param role likewise
- * @param position timeline, and up to where its log is flushed; empty when it isn't known
- * @param follows whether it is a standby that receives from the new primary
+ * @param health the observers' verdict
+ * @param postgres the server state reported by the agent; empty if the agent is unreachable
+ * @param role the role reported by the agent; empty if the agent is unreachable
+ * @param position timeline and flush LSN; empty if unknown
+ * @param following whether the node is a standby that streams from the new primary
  */
 public record MemberState(
         NodeId node,
         HealthStatus health,
         Optional<Postgres> postgres,
         Optional<Role> role,
-        Optional<Position> position,
-        boolean follows) {
+        Optional<WalPosition> position,
+        boolean following) {
 
-    /** @param report its agent's, if that is young enough to tell what is */
+    /**
+     * Derives the state of a node.
+     *
+     * @param report the agent's report, if it is fresh
+     */
     public static MemberState of(NodeId node, HealthStatus health, Optional<AgentReport> report, NodeId primary) {
         return new MemberState(
                 node,
@@ -33,7 +37,7 @@ public record MemberState(
                 report.map(AgentReport::postgres),
                 report.map(AgentReport::role),
                 report.map(AgentReport::position).filter(position -> position.timeline() > 0),
-                report.filter(told -> told.postgres() == Postgres.RUNNING && told.role() == Role.STANDBY)
+                report.filter(status -> status.postgres() == Postgres.RUNNING && status.role() == Role.STANDBY)
                         .flatMap(AgentReport::upstream)
                         .filter(primary::equals)
                         .isPresent());

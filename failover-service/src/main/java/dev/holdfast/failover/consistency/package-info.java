@@ -1,4 +1,4 @@
-/** Compares a new primary with a standby of it, by the checks that its cluster declares. */
+/** Compares a new primary with one of its standbys, using the cluster's declared consistency checks. */
 @NullMarked
 package dev.holdfast.failover.consistency;
 

@@ -1,4 +1,4 @@
-/** What the engine of failovers needs of the nodes, whatever they are. */
+/** The interface through which the failover engine controls nodes of any kind. */
 @NullMarked
 package dev.holdfast.failover.driver;
 

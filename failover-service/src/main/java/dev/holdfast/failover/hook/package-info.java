@@ -1,4 +1,4 @@
-/** Calls the hooks of failovers, each with a bound, beside what is done to the nodes. */
+/** Calls failover hooks with timeouts, concurrently with the commands sent to nodes. */
 @NullMarked
 package dev.holdfast.failover.hook;
 

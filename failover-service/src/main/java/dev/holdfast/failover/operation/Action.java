@@ -8,50 +8,50 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RestartHook;
 import java.time.Duration;
 
-/** What is to be done now for a running step. Doing it twice does no harm. */
+/** An idempotent action to perform for a running step. */
 public sealed interface Action {
 
     NodeId node();
 
     /**
-     * Sets the node's admin state, unless the node has changed since {@code basedOn}: an order that comes late must not
-     * undo what came after it.
+     * Sets the node's admin state if the node still has the expected version, so that a delayed request cannot undo a
+     * later change.
      *
-     * @param force even when no other node of the cluster would take traffic
+     * @param force whether to proceed even if no other node of the cluster would serve traffic
      */
-    record SetAdminState(NodeId node, AdminState adminState, Revision basedOn, boolean force, String reason)
+    record SetAdminState(NodeId node, AdminState adminState, Revision expectedVersion, boolean force, String reason)
             implements Action {}
 
-    /** Asks every gateway what it does with the node. */
-    record AskGateways(NodeId node) implements Action {}
+    /** Queries every gateway for its routing state and in-flight requests for the node. */
+    record QueryGateways(NodeId node) implements Action {}
 
     /**
-     * Has another node become the primary.
+     * Switches over to another node.
      *
-     * @param epoch in which the node is the primary; in another nothing is done
+     * @param epoch the epoch in which the node is the primary; the action has no effect in any other epoch
      */
     record SwitchOver(NodeId node, ClusterId cluster, long epoch, String reason) implements Action {}
 
     /**
-     * Has the node's agent restart its server.
+     * Restarts the node's PostgreSQL server through its agent.
      *
-     * @param epoch in which the node is what it was when this was decided; in another nothing is done
-     * @param id names the restart
-     * @param limit after which it is given up
-     * @param force although writes wait meanwhile
+     * @param epoch the epoch of the decision; the action has no effect in any other epoch
+     * @param id identifies the restart
+     * @param timeout the time after which the restart is aborted
+     * @param force whether to proceed even if writes will block
      */
     record RestartServer(
-            NodeId node, ClusterId cluster, long epoch, String id, Duration limit, boolean force, String reason)
+            NodeId node, ClusterId cluster, long epoch, String id, Duration timeout, boolean force, String reason)
             implements Action {}
 
     /** Calls the hook that restarts the node. */
     record CallRestartHook(NodeId node, ClusterId cluster, Endpoint address, RestartHook hook) implements Action {}
 
     /**
-     * Has the node checked once.
+     * Runs one health check on the node.
      *
-     * @param interval from one check to the next
-     * @param timeout of the check itself
+     * @param interval the interval between checks
+     * @param timeout the timeout of one check
      */
     record CheckNode(NodeId node, Duration interval, Duration timeout) implements Action {}
 }

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.failover.operation.Decision.OperationMoved;
-import dev.holdfast.failover.operation.Decision.StepMoved;
-import dev.holdfast.failover.operation.Decision.Taken;
+import dev.holdfast.failover.operation.OperationDecision.AppliedTransition;
+import dev.holdfast.failover.operation.OperationDecision.OperationChanged;
+import dev.holdfast.failover.operation.OperationDecision.StepChanged;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.operation.OperationStep;
@@ -16,196 +16,202 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what an operation does next: follows the {@link Edges} as far as the facts carry, and tells what is to be done
- * for the steps that then run. Deciding again on the outcome with the same facts changes nothing.
+ * Decides what an operation does next: applies {@link OperationTransitions} until no guard holds, and returns the actions for the
+ * running steps. Deciding again on the result with the same inputs changes nothing.
  */
 public final class OperationDecider {
 
-    /** Each step takes two edges at most, and each operation a handful; more would be a circle in the table. */
-    private static final int EDGES_PER_STEP = 2;
+    /** A step makes at most two transitions and an operation only a few. More would indicate a cycle in the table. */
+    private static final int TRANSITIONS_PER_STEP = 2;
 
-    private static final int EDGES_PER_OPERATION = 6;
+    private static final int TRANSITIONS_PER_OPERATION = 6;
 
-    private final Progress progress;
-    private final List<Taken> taken = new ArrayList<>();
+    private final OperationProgress progress;
+    private final List<AppliedTransition> applied = new ArrayList<>();
 
-    private OperationDecider(Progress progress) {
+    private OperationDecider(OperationProgress progress) {
         this.progress = progress;
     }
 
     /**
-     * A final operation, and one whose state has no edge for the trigger, stays as it is. What an operator asks for is
-     * noted; the next tick goes on from there, with the evidence that an operator's request lacks.
+     * Returns the decision for the snapshot. An operation is unchanged if it is final or its state has no transition
+     * for the trigger. An operator's request is only recorded; the next tick, which has the observations, continues
+     * from there.
      */
-    public static Decision decide(OperationSnapshot snapshot) {
-        OperationDecider decider = new OperationDecider(new Progress(snapshot));
-        decider.follow(snapshot.trigger().kind());
+    public static OperationDecision decide(OperationSnapshot snapshot) {
+        OperationDecider decider = new OperationDecider(new OperationProgress(snapshot));
+        decider.handle(snapshot.trigger().kind());
         return decider.decision();
     }
 
-    private Decision decision() {
-        return new Decision(progress.operation(), OperationJournal.entries(progress, taken), actions(), taken);
+    private OperationDecision decision() {
+        return new OperationDecision(
+                progress.operation(), OperationJournal.entries(progress, applied), actions(), applied);
     }
 
-    private void follow(Trigger.Kind trigger) {
+    private void handle(Trigger.Kind trigger) {
         if (progress.state().isFinal()) {
             return;
         }
         if (trigger == Trigger.Kind.TICK) {
             tick();
-        } else if (moveNodes(trigger) || moveOperation(trigger)) {
-            // Whether it still waits for an operator is told at once.
-            moveOperation(Trigger.Kind.TICK);
+        } else if (advanceNodes(trigger) || advanceOperation(trigger)) {
+            // Update immediately whether the operation still waits for an operator.
+            advanceOperation(Trigger.Kind.TICK);
         }
     }
 
     private void tick() {
-        boolean moved = true;
-        while (moved && !progress.state().isFinal()) {
-            moved = moveNodes(Trigger.Kind.TICK) || moveOperation(Trigger.Kind.TICK);
+        boolean advanced = true;
+        while (advanced && !progress.state().isFinal()) {
+            advanced = advanceNodes(Trigger.Kind.TICK) || advanceOperation(Trigger.Kind.TICK);
         }
     }
 
-    /** One node after the other as far as it goes. A later one can set an earlier one going, so this is repeated until none moves. */
-    private boolean moveNodes(Trigger.Kind trigger) {
-        int before = taken.size();
-        for (NodeId node : progress.openNodes()) {
-            while (moveNode(node, trigger)) {
+    /**
+     * Advances each node as far as possible. A later node can unblock an earlier one, so the caller repeats this until
+     * nothing changes.
+     */
+    private boolean advanceNodes(Trigger.Kind trigger) {
+        int before = applied.size();
+        for (NodeId node : progress.unfinishedNodes()) {
+            while (advanceNode(node, trigger)) {
                 if (trigger != Trigger.Kind.TICK) {
                     return true;
                 }
             }
         }
-        return taken.size() > before;
+        return applied.size() > before;
     }
 
-    private boolean moveNode(NodeId node, Trigger.Kind trigger) {
-        Optional<Integer> place = progress.firstOpen(node);
-        if (place.isEmpty()) {
+    private boolean advanceNode(NodeId node, Trigger.Kind trigger) {
+        Optional<Integer> index = progress.firstUnfinishedStep(node);
+        if (index.isEmpty()) {
             return false;
         }
-        StepSituation situation = new StepSituation(progress, progress.step(place.get()));
-        for (StepEdge edge : Edges.TABLE.stepsOf(situation.kind())) {
-            if (edge.from() == situation.step().state()
-                    && edge.trigger() == trigger
-                    && edge.guard().holds(situation)) {
-                OperationStep after = moved(situation, edge);
-                progress.move(place.get(), after);
-                FollowUps.add(progress, node);
-                took(new StepMoved(edge, situation.step(), after));
+        StepContext context = new StepContext(progress, progress.step(index.get()));
+        for (StepTransition transition : OperationTransitions.TABLE.stepsOf(context.kind())) {
+            if (transition.from() == context.step().state()
+                    && transition.trigger() == trigger
+                    && transition.guard().holds(context)) {
+                OperationStep after = applyTransition(context, transition);
+                progress.update(index.get(), after);
+                CleanupSteps.add(progress, node);
+                recordTransition(new StepChanged(transition, context.step(), after));
                 return true;
             }
         }
         return false;
     }
 
-    private boolean moveOperation(Trigger.Kind trigger) {
-        for (OperationEdge edge : Edges.TABLE.operations()) {
-            if (edge.from() == progress.state()
-                    && edge.trigger() == trigger
-                    && edge.guard().holds(progress)) {
-                move(edge.to());
-                took(new OperationMoved(edge, progress.operation()));
+    private boolean advanceOperation(Trigger.Kind trigger) {
+        for (OperationTransition transition : OperationTransitions.TABLE.operations()) {
+            if (transition.from() == progress.state()
+                    && transition.trigger() == trigger
+                    && transition.guard().holds(progress)) {
+                setState(transition.to());
+                recordTransition(new OperationChanged(transition, progress.operation()));
                 return true;
             }
         }
         return false;
     }
 
-    private void move(OperationState to) {
+    private void setState(OperationState to) {
         if (to.isFinal()) {
-            progress.end(to, progress.snapshot().now(), Account.ofOutcome(progress, to));
+            progress.finish(to, progress.snapshot().now(), OperationMessages.outcome(progress, to));
         } else {
-            progress.move(to);
-            progress.nodesUnderWay().stream().toList().forEach(node -> FollowUps.add(progress, node));
+            progress.update(to);
+            progress.nodesInProgress().stream().toList().forEach(node -> CleanupSteps.add(progress, node));
         }
     }
 
-    private void took(Taken edge) {
-        taken.add(edge);
-        if (taken.size()
-                > EDGES_PER_OPERATION + EDGES_PER_STEP * progress.steps().size()) {
-            throw new IllegalStateException("the edges lead in a circle: " + edge);
+    private void recordTransition(AppliedTransition transition) {
+        applied.add(transition);
+        if (applied.size()
+                > TRANSITIONS_PER_OPERATION
+                        + TRANSITIONS_PER_STEP * progress.steps().size()) {
+            throw new IllegalStateException("cycle in the transition table at " + transition);
         }
     }
 
-    private static OperationStep moved(StepSituation situation, StepEdge edge) {
-        OperationStep step = situation.step();
-        boolean starts = edge.to() == StepState.RUNNING;
+    private static OperationStep applyTransition(StepContext context, StepTransition transition) {
+        OperationStep step = context.step();
+        boolean starts = transition.to() == StepState.RUNNING;
         return new OperationStep(
                 step.kind(),
                 step.node(),
-                edge.to(),
-                starts ? Optional.of(situation.snapshot().now()) : step.startedAt(),
-                starts ? Optional.empty() : Optional.of(situation.snapshot().now()),
-                Account.of(edge, situation));
+                transition.to(),
+                starts ? Optional.of(context.snapshot().now()) : step.startedAt(),
+                starts ? Optional.empty() : Optional.of(context.snapshot().now()),
+                OperationMessages.stepDetail(transition, context));
     }
 
     private List<Action> actions() {
         List<Action> actions = new ArrayList<>();
         if (!progress.state().isFinal()) {
-            for (NodeId id : progress.nodesUnderWay()) {
-                progress.firstOpen(id)
-                        .map(place -> new StepSituation(progress, progress.step(place)))
-                        .filter(situation -> situation.step().state() == StepState.RUNNING)
-                        .flatMap(situation -> situation.node().flatMap(node -> action(situation, node)))
+            for (NodeId id : progress.nodesInProgress()) {
+                progress.firstUnfinishedStep(id)
+                        .map(index -> new StepContext(progress, progress.step(index)))
+                        .filter(context -> context.step().state() == StepState.RUNNING)
+                        .flatMap(context -> context.node().flatMap(node -> action(context, node)))
                         .ifPresent(actions::add);
             }
         }
         return actions;
     }
 
-    private static Optional<Action> action(StepSituation situation, Node node) {
-        return switch (situation.kind()) {
-            // Peers may have gone while the order could not be given: it then waits for them again.
-            case DRAIN -> situation.hasEnoughPeers() ? order(situation, node, AdminState.DRAINING) : Optional.empty();
-            case MAINTENANCE, WITHDRAW -> order(situation, node, AdminState.MAINTENANCE);
-            case ENABLE -> order(situation, node, AdminState.ENABLED);
-            case AWAIT_IDLE -> Optional.of(new Action.AskGateways(node.id()));
+    private static Optional<Action> action(StepContext context, Node node) {
+        return switch (context.kind()) {
+            // Peers may have failed before the admin state could be set; if so, wait for them again.
+            case DRAIN ->
+                context.hasEnoughPeers() ? setAdminState(context, node, AdminState.DRAINING) : Optional.empty();
+            case MAINTENANCE, WITHDRAW -> setAdminState(context, node, AdminState.MAINTENANCE);
+            case ENABLE -> setAdminState(context, node, AdminState.ENABLED);
+            case AWAIT_IDLE -> Optional.of(new Action.QueryGateways(node.id()));
             case RESTART ->
-                situation
-                        .hook()
+                context.restartHook()
                         .map(hook -> new Action.CallRestartHook(node.id(), node.cluster(), node.address(), hook));
-            case AWAIT_ANSWERS -> {
-                HealthCheck check = situation.check();
+            case AWAIT_HEALTHY -> {
+                HealthCheck check = context.healthCheck();
                 yield Optional.of(new Action.CheckNode(node.id(), check.interval(), check.timeout()));
             }
-            case SWITCH_OVER -> switchOver(situation, node);
-            case RESTART_SERVER -> restartServer(situation, node);
+            case SWITCH_OVER -> switchOver(context, node);
+            case RESTART_SERVER -> restartServer(context, node);
             case AWAIT_PEERS, AWAIT_TRAFFIC, AWAIT_STANDBYS, AWAIT_REPLICATION -> Optional.empty();
         };
     }
 
-    /** While one runs, the record is not settled, and nothing is asked. */
-    private static Optional<Action> switchOver(StepSituation situation, Node node) {
-        Replicating replicating = situation.replicating();
+    /** Returns no action while a switchover is in progress, because the primary record is not stable then. */
+    private static Optional<Action> switchOver(StepContext context, Node node) {
+        ReplicationStatus replicationStatus = context.replicationStatus();
         return Optional.of(node.id())
-                .filter(replicating::isSettledOn)
-                .map(id -> new Action.SwitchOver(id, node.cluster(), replicating.epoch(), reason(situation)));
+                .filter(replicationStatus::isStablePrimary)
+                .map(id -> new Action.SwitchOver(id, node.cluster(), replicationStatus.epoch(), reason(context)));
     }
 
-    private static Optional<Action> restartServer(StepSituation situation, Node node) {
-        Operation operation = situation.snapshot().operation();
+    private static Optional<Action> restartServer(StepContext context, Node node) {
+        Operation operation = context.snapshot().operation();
         return Optional.of(node.id())
-                .filter(id -> situation.restart().isEmpty())
+                .filter(id -> context.restart().isEmpty())
                 .map(id -> new Action.RestartServer(
                         id,
                         node.cluster(),
-                        situation.replicating().epoch(),
+                        context.replicationStatus().epoch(),
                         operation.id().toString(),
-                        situation.restartLimit(),
-                        situation.parameters().force(),
-                        reason(situation)));
+                        context.serverRestartTimeout(),
+                        context.parameters().force(),
+                        reason(context)));
     }
 
-    private static String reason(StepSituation situation) {
-        Operation operation = situation.snapshot().operation();
-        return Account.words(operation.type()) + " " + operation.id()
-                + situation.parameters().reason().map(given -> ": " + given).orElse("");
+    private static String reason(StepContext context) {
+        Operation operation = context.snapshot().operation();
+        return OperationMessages.displayName(operation.type()) + " " + operation.id()
+                + context.parameters().reason().map(given -> ": " + given).orElse("");
     }
 
-    private static Optional<Action> order(StepSituation situation, Node node, AdminState state) {
+    private static Optional<Action> setAdminState(StepContext context, Node node, AdminState state) {
         return Optional.of(new Action.SetAdminState(
-                node.id(), state, node.version(), situation.parameters().force(), reason(situation)));
+                node.id(), state, node.version(), context.parameters().force(), reason(context)));
     }
 }

@@ -2,21 +2,22 @@ package dev.holdfast.failover.operation;
 
 import java.util.function.Predicate;
 
-/** The conditions on which an operation takes an edge. */
+/** The guard conditions of operation transitions. */
 enum OperationGuard {
     ALWAYS("always", progress -> true),
-    OPERATOR_NEEDED("a step waits for an operator", OperationGuard::isOperatorNeeded),
-    OPERATOR_NOT_NEEDED("no step waits for an operator any more", progress -> !isOperatorNeeded(progress)),
-    ENDED_WITH_FAILURE(
-            "every step has ended, one of them failed", progress -> progress.hasEnded() && progress.hasFailed()),
-    ENDED("every step has ended", Progress::hasEnded);
+    OPERATOR_NEEDED("a step is waiting for an operator", OperationGuard::isOperatorNeeded),
+    OPERATOR_NOT_NEEDED("no step is waiting for an operator", progress -> !isOperatorNeeded(progress)),
+    FINISHED_WITH_FAILURE(
+            "all steps have finished and at least one failed",
+            progress -> progress.hasFinished() && progress.hasFailed()),
+    FINISHED("all steps have finished", OperationProgress::hasFinished);
 
     private final String description;
 
-    @SuppressWarnings("ImmutableEnumChecker") // Each is a function of its argument alone.
-    private final Predicate<Progress> condition;
+    @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless.
+    private final Predicate<OperationProgress> condition;
 
-    OperationGuard(String description, Predicate<Progress> condition) {
+    OperationGuard(String description, Predicate<OperationProgress> condition) {
         this.description = description;
         this.condition = condition;
     }
@@ -25,11 +26,11 @@ enum OperationGuard {
         return description;
     }
 
-    boolean holds(Progress progress) {
+    boolean holds(OperationProgress progress) {
         return condition.test(progress);
     }
 
-    private static boolean isOperatorNeeded(Progress progress) {
-        return StepGuard.waitingForOperator(progress).findAny().isPresent();
+    private static boolean isOperatorNeeded(OperationProgress progress) {
+        return StepGuard.stepsWaitingForOperator(progress).findAny().isPresent();
     }
 }

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.failover.operation.Decision.OperationMoved;
-import dev.holdfast.failover.operation.Decision.StepMoved;
-import dev.holdfast.failover.operation.Decision.Taken;
+import dev.holdfast.failover.operation.OperationDecision.AppliedTransition;
+import dev.holdfast.failover.operation.OperationDecision.OperationChanged;
+import dev.holdfast.failover.operation.OperationDecision.StepChanged;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.operation.Operation;
@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How decisions on operations are journaled. */
+/** Builds the journal entries for operations. */
 public final class OperationJournal {
 
-    /** The actor of what no user asked for directly. */
-    static final String SERVICE = "failover-service";
+    /** The actor of events that no user requested directly. */
+    static final String SERVICE_ACTOR = "failover-service";
 
     private OperationJournal() {}
 
-    /** The start of an operation, with the facts on which it was let through. */
+    /** Returns the entry for the start of an operation, with its parameters and planned steps. */
     public static JournalEntry started(Operation operation) {
         Map<String, Object> evidence = new LinkedHashMap<>();
         evidence.put("operation", operation.id().toString());
@@ -34,7 +34,9 @@ public final class OperationJournal {
                                 + step.node().map(node -> " " + node).orElse(""))
                         .toList());
         JournalEntry entry = JournalEntry.of(
-                        EventType.OPERATION_STARTED, operation.startedBy(), Account.title(operation) + " has started.")
+                        EventType.OPERATION_STARTED,
+                        operation.startedBy(),
+                        OperationMessages.title(operation) + " started.")
                 .with(evidence);
         return operation
                 .node()
@@ -42,12 +44,12 @@ public final class OperationJournal {
                 .orElseGet(() -> entry.about(operation.cluster()));
     }
 
-    /** The end of an operation that was {@link GivenUp}. */
-    public static JournalEntry givenUp(Operation ended) {
+    /** Returns the entry for an operation that was aborted by {@link OperationAbort}. */
+    public static JournalEntry aborted(Operation ended) {
         JournalEntry entry = JournalEntry.of(
                         EventType.OPERATION_FAILED,
-                        SERVICE,
-                        Account.title(ended) + " is " + ended.state() + ". "
+                        SERVICE_ACTOR,
+                        OperationMessages.title(ended) + " is " + ended.state() + ". "
                                 + ended.outcome().orElse(""))
                 .with(Map.of(
                         "operation",
@@ -60,43 +62,46 @@ public final class OperationJournal {
     }
 
     /**
-     * The entries for the edges that were taken. What a step begins or skips is told by what made it do so; it has an
-     * entry of its own only when nothing else has.
+     * Returns the entries for the applied transitions. A step that starts or is skipped is implied by the event that
+     * caused it, and gets its own entry only if there is no other.
      */
-    static List<JournalEntry> entries(Progress after, List<Taken> taken) {
-        List<JournalEntry> telling =
-                taken.stream().flatMap(edge -> telling(after, edge).stream()).toList();
-        if (!telling.isEmpty() || taken.isEmpty()) {
-            return telling;
+    static List<JournalEntry> entries(OperationProgress after, List<AppliedTransition> applied) {
+        List<JournalEntry> majorEntries = applied.stream()
+                .flatMap(transition -> majorEntry(after, transition).stream())
+                .toList();
+        if (!majorEntries.isEmpty() || applied.isEmpty()) {
+            return majorEntries;
         }
-        return List.of(minor(after, taken.getFirst()));
+        return List.of(minorEntry(after, applied.getFirst()));
     }
 
-    private static Optional<JournalEntry> telling(Progress after, Taken taken) {
-        return switch (taken) {
-            case StepMoved moved ->
-                switch (moved.after().state()) {
-                    case SUCCEEDED -> Optional.of(ofStep(EventType.OPERATION_STEP_COMPLETED, after, moved));
-                    case FAILED -> Optional.of(ofStep(EventType.OPERATION_STEP_FAILED, after, moved));
+    private static Optional<JournalEntry> majorEntry(OperationProgress after, AppliedTransition applied) {
+        return switch (applied) {
+            case StepChanged changed ->
+                switch (changed.after().state()) {
+                    case SUCCEEDED -> Optional.of(ofStep(EventType.OPERATION_STEP_COMPLETED, after, changed));
+                    case FAILED -> Optional.of(ofStep(EventType.OPERATION_STEP_FAILED, after, changed));
                     case PENDING, RUNNING, SKIPPED -> Optional.empty();
                 };
-            case OperationMoved moved -> typeOf(moved.after().state()).map(type -> ofOperation(type, after, moved));
+            case OperationChanged changed ->
+                typeOf(changed.after().state()).map(type -> ofOperation(type, after, changed));
         };
     }
 
-    private static JournalEntry minor(Progress after, Taken taken) {
-        return switch (taken) {
-            case StepMoved moved
-            when moved.after().state() == StepState.SKIPPED -> ofStep(EventType.OPERATION_STEP_COMPLETED, after, moved);
-            case StepMoved moved -> ofStep(EventType.OPERATION_STEP_STARTED, after, moved);
-            case OperationMoved moved -> ofOperation(EventType.OPERATION_STEP_STARTED, after, moved);
+    private static JournalEntry minorEntry(OperationProgress after, AppliedTransition applied) {
+        return switch (applied) {
+            case StepChanged changed
+            when changed.after().state() == StepState.SKIPPED ->
+                ofStep(EventType.OPERATION_STEP_COMPLETED, after, changed);
+            case StepChanged changed -> ofStep(EventType.OPERATION_STEP_STARTED, after, changed);
+            case OperationChanged changed -> ofOperation(EventType.OPERATION_STEP_STARTED, after, changed);
         };
     }
 
     private static Optional<EventType> typeOf(OperationState state) {
         return switch (state) {
             case RUNNING -> Optional.empty();
-            case WAITING_FOR_OPERATOR -> Optional.of(EventType.OPERATION_WAITS_FOR_OPERATOR);
+            case WAITING_FOR_OPERATOR -> Optional.of(EventType.OPERATION_WAITING_FOR_OPERATOR);
             case CANCELLING -> Optional.of(EventType.OPERATION_CANCEL_REQUESTED);
             case SUCCEEDED -> Optional.of(EventType.OPERATION_SUCCEEDED);
             case FAILED -> Optional.of(EventType.OPERATION_FAILED);
@@ -104,42 +109,41 @@ public final class OperationJournal {
         };
     }
 
-    private static JournalEntry ofStep(EventType type, Progress after, StepMoved moved) {
+    private static JournalEntry ofStep(EventType type, OperationProgress after, StepChanged changed) {
         Operation operation = after.snapshot().operation();
-        StepSituation situation = new StepSituation(after, moved.after());
+        StepContext context = new StepContext(after, changed.after());
         Map<String, Object> evidence = new LinkedHashMap<>();
         evidence.put("operation", operation.id().toString());
-        evidence.put("step", moved.after().kind());
-        evidence.put("state", moved.after().state().name());
-        evidence.put("because", moved.edge().guard().description());
-        evidence.put("then", moved.edge().reason());
-        moved.after().startedAt().ifPresent(at -> evidence.put("startedAt", at.toString()));
-        situation.node().ifPresent(node -> {
+        evidence.put("step", changed.after().kind());
+        evidence.put("state", changed.after().state().name());
+        evidence.put("reason", changed.transition().guard().description());
+        evidence.put("action", changed.transition().reason());
+        changed.after().startedAt().ifPresent(at -> evidence.put("startedAt", at.toString()));
+        context.node().ifPresent(node -> {
             evidence.put("adminState", node.adminState().name());
-            evidence.put("peersInService", situation.peersInService());
+            evidence.put("peersInService", context.peersInService());
         });
-        String what = "%s of %s, step %s: %s"
+        String message = "%s of %s, step %s: %s"
                 .formatted(
-                        Account.words(operation.type()),
+                        OperationMessages.displayName(operation.type()),
                         operation.cluster(),
-                        moved.after().kind(),
-                        moved.after().detail());
-        return JournalEntry.of(type, actor(after, moved.edge().trigger()), what)
-                .about(operation.cluster(), situation.nodeId())
+                        changed.after().kind(),
+                        changed.after().detail());
+        return JournalEntry.of(type, actor(after, changed.transition().trigger()), message)
+                .about(operation.cluster(), context.nodeId())
                 .with(evidence);
     }
 
-    private static JournalEntry ofOperation(EventType type, Progress after, OperationMoved moved) {
-        Operation operation = moved.after();
+    private static JournalEntry ofOperation(EventType type, OperationProgress after, OperationChanged changed) {
+        Operation operation = changed.after();
         Map<String, Object> evidence = new LinkedHashMap<>();
         evidence.put("operation", operation.id().toString());
         evidence.put("state", operation.state().name());
-        evidence.put("because", moved.edge().reason());
-        String what = Account.title(operation) + " is " + operation.state() + ". "
-                + operation
-                        .outcome()
-                        .orElse("It goes on safely: " + moved.edge().reason() + ".");
-        JournalEntry entry = JournalEntry.of(type, actor(after, moved.edge().trigger()), what)
+        evidence.put("reason", changed.transition().reason());
+        String message = OperationMessages.title(operation) + " is " + operation.state() + ". "
+                + operation.outcome().orElse("Reason: " + changed.transition().reason() + ".");
+        JournalEntry entry = JournalEntry.of(
+                        type, actor(after, changed.transition().trigger()), message)
                 .with(evidence);
         return operation
                 .node()
@@ -147,14 +151,14 @@ public final class OperationJournal {
                 .orElseGet(() -> entry.about(operation.cluster()));
     }
 
-    private static String actor(Progress after, Trigger.Kind edge) {
-        if (edge == Trigger.Kind.TICK) {
-            return SERVICE;
+    private static String actor(OperationProgress after, Trigger.Kind transition) {
+        if (transition == Trigger.Kind.TICK) {
+            return SERVICE_ACTOR;
         }
         return switch (after.snapshot().trigger()) {
             case Trigger.Cancel cancel -> cancel.operator();
             case Trigger.Confirm confirm -> confirm.operator();
-            case Trigger.Tick tick -> SERVICE;
+            case Trigger.Tick tick -> SERVICE_ACTOR;
         };
     }
 }

@@ -12,15 +12,15 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What was asked for.
+ * The parameters of a requested operation.
  *
- * @param force goes on although no other node, or too few, would take the traffic
- * @param maxUnavailable how many nodes may be out of service at a time; set for a rolling restart only
- * @param nodes the only ones to restart; empty for every enabled node of the cluster
- * @param timeout of the wait of a single node's operation: for its requests to end, or for traffic
- * @param restartTimeout for a node to be restarted, and again for it to answer
- * @param healthyTimeout for a restarted node to take traffic, or to replicate
- * @param primary how the primary of a PostgreSQL cluster is restarted; set for a restart there only
+ * @param force whether to proceed even if too few other nodes would serve traffic
+ * @param maxUnavailable the maximum number of nodes out of service at a time; set only for a rolling restart
+ * @param nodes the nodes to restart; empty for all enabled nodes of the cluster
+ * @param timeout for a single-node operation, how long to wait for in-flight requests or for traffic
+ * @param restartTimeout how long to wait for a node to restart, and again for it to pass its health checks
+ * @param healthyTimeout how long to wait for a restarted node to receive traffic or to replicate
+ * @param primary how to restart the primary; set only for restarts in a PostgreSQL cluster
  */
 public record OperationParameters(
         Optional<String> reason,
@@ -36,12 +36,12 @@ public record OperationParameters(
 
     @SuppressWarnings("OptionalAssignedToNull")
     public OperationParameters {
-        // Absent in a stored document reaches the constructor as null.
+        // Fields absent from stored JSON are passed as null.
         nodes = List.copyOf(requireNonNullElse(nodes, List.of()));
         primary = requireNonNullElse(primary, Optional.empty());
     }
 
-    /** Of what concerns no PostgreSQL server. */
+    /** Creates the parameters of an operation that involves no PostgreSQL server. */
     public OperationParameters(
             Optional<String> reason,
             boolean force,
@@ -53,12 +53,12 @@ public record OperationParameters(
         this(reason, force, maxUnavailable, nodes, timeout, restartTimeout, healthyTimeout, Optional.empty());
     }
 
-    /** As it is kept in the operation: JSON values only. */
+    /** Returns the form stored in the operation, which contains only JSON values. */
     public Map<String, Object> asMap() {
         return MAPPER.convertValue(this, new TypeReference<>() {});
     }
 
-    public static OperationParameters of(Map<String, Object> kept) {
-        return MAPPER.convertValue(kept, OperationParameters.class);
+    public static OperationParameters of(Map<String, Object> stored) {
+        return MAPPER.convertValue(stored, OperationParameters.class);
     }
 }

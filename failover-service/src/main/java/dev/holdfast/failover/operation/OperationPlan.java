@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What an order comes to in the cluster as it stands. */
+/** The result of planning an operation against the current cluster state. */
 public sealed interface OperationPlan {
 
-    /** It can start, with these steps. */
+    /** The operation can start with these steps. */
     record Ready(List<OperationStep> steps) implements OperationPlan {
 
         public Ready {
@@ -25,122 +25,131 @@ public sealed interface OperationPlan {
         }
     }
 
-    /** It must not start; the detail says why, and what would help. */
-    record Refused(ProblemCode code, String detail, List<FieldError> errors) implements OperationPlan {
+    /** The operation must not start. The detail gives the reason and a remedy. */
+    record Rejected(ProblemCode code, String detail, List<FieldError> errors) implements OperationPlan {
 
-        public Refused {
+        public Rejected {
             errors = List.copyOf(errors);
         }
 
-        static Refused because(ProblemCode code, String detail) {
-            return new Refused(code, detail, List.of());
+        static Rejected of(ProblemCode code, String detail) {
+            return new Rejected(code, detail, List.of());
         }
     }
 
-    /** An order about one node names a node of {@code members}. */
-    static OperationPlan of(OperationOrder order, ClusterState.Members members) {
-        List<FieldError> strangers = strangers(order.parameters().nodes(), members);
-        if (!strangers.isEmpty()) {
-            return new Refused(
+    /** Plans the operation. If it targets one node, that node must belong to the cluster. */
+    static OperationPlan of(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
+        List<FieldError> unknownNodes = validateNodes(spec.parameters().nodes(), clusterSnapshot);
+        if (!unknownNodes.isEmpty()) {
+            return new Rejected(
                     ProblemCode.VALIDATION_FAILED,
-                    "Only nodes of " + members.cluster().id() + " can be restarted with it.",
-                    strangers);
+                    "All nodes to restart must belong to cluster "
+                            + clusterSnapshot.cluster().id() + ".",
+                    unknownNodes);
         }
-        boolean restarts = order.type() == OperationType.ROLLING_RESTART;
-        if (restarts && members.cluster().settings().leadsToPrimaryAlone()) {
-            return Refused.because(
+        boolean isRollingRestart = spec.type() == OperationType.ROLLING_RESTART;
+        if (isRollingRestart && clusterSnapshot.cluster().settings().routesToPrimaryOnly()) {
+            return Rejected.of(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
-                    "%s is an active-passive cluster of a service, and Holdfast has no rolling restart of one."
-                            .formatted(members.cluster().id()));
+                    "Rolling restart is not supported for %s, an active-passive cluster that is not PostgreSQL."
+                            .formatted(clusterSnapshot.cluster().id()));
         }
-        if (order.type() == OperationType.RESTART
-                || (restarts && members.cluster().settings().postgresql().isPresent())) {
-            return ServerPlan.of(order, members);
+        if (spec.type() == OperationType.RESTART
+                || (isRollingRestart
+                        && clusterSnapshot.cluster().settings().postgresql().isPresent())) {
+            return PostgresRestartPlanner.plan(spec, clusterSnapshot);
         }
-        if (restarts && order.parameters().primary().isPresent()) {
-            return new Refused(
+        if (isRollingRestart && spec.parameters().primary().isPresent()) {
+            return new Rejected(
                     ProblemCode.VALIDATION_FAILED,
-                    "%s has no primary.".formatted(members.cluster().id()),
-                    List.of(new FieldError("primary", "belongs to PostgreSQL clusters; leave it out")));
+                    "%s has no primary.".formatted(clusterSnapshot.cluster().id()),
+                    List.of(new FieldError("primary", "applies only to PostgreSQL clusters; omit it")));
         }
-        List<Node> nodes = restarts
-                ? RestartOrder.of(members, Set.copyOf(order.parameters().nodes()))
-                : members.nodes().stream()
-                        .filter(node -> order.node().filter(node.id()::equals).isPresent())
+        List<Node> nodes = isRollingRestart
+                ? RestartOrder.of(clusterSnapshot, Set.copyOf(spec.parameters().nodes()))
+                : clusterSnapshot.nodes().stream()
+                        .filter(node -> spec.node().filter(node.id()::equals).isPresent())
                         .toList();
         if (nodes.isEmpty()) {
-            return Refused.because(
+            return Rejected.of(
                     ProblemCode.CLUSTER_NOT_READY,
-                    "%s has no enabled node to restart; name those to restart in spite of that in \"nodes\"."
-                            .formatted(members.cluster().id()));
+                    "%s has no enabled node to restart; list nodes in \"nodes\" to restart them anyway."
+                            .formatted(clusterSnapshot.cluster().id()));
         }
-        if (order.type() == OperationType.DRAIN && nodes.getFirst().adminState() == AdminState.MAINTENANCE) {
-            return Refused.because(
+        if (spec.type() == OperationType.DRAIN && nodes.getFirst().adminState() == AdminState.MAINTENANCE) {
+            return Rejected.of(
                     ProblemCode.CLUSTER_NOT_READY,
-                    "%s is in MAINTENANCE and gets no requests; there is nothing to drain."
+                    "%s is in MAINTENANCE and receives no requests; there is nothing to drain."
                             .formatted(nodes.getFirst().id()));
         }
-        if (order.node().isPresent()
-                && order.type() != OperationType.ENABLE
-                && members.roleOf(nodes.getFirst().id()) == NodeRole.PRIMARY) {
-            return Refused.because(
+        if (spec.node().isPresent()
+                && spec.type() != OperationType.ENABLE
+                && clusterSnapshot.roleOf(nodes.getFirst().id()) == NodeRole.PRIMARY) {
+            return Rejected.of(
                     ProblemCode.NODE_IS_PRIMARY,
-                    "%s is the primary of %s and can't leave service; switch over to another node first."
-                            .formatted(nodes.getFirst().id(), members.cluster().id()));
+                    "%s is the primary of %s and cannot be taken out of service; switch over to another node first."
+                            .formatted(
+                                    nodes.getFirst().id(),
+                                    clusterSnapshot.cluster().id()));
         }
         List<OperationStep> steps = new ArrayList<>();
         for (Node node : nodes) {
-            for (StepKind kind : kinds(order.type(), node)) {
-                steps.add(OperationStep.pending(kind.written(), node.id()));
+            for (StepKind kind : stepKinds(spec.type(), node)) {
+                steps.add(OperationStep.pending(kind.externalName(), node.id()));
             }
         }
         boolean takesNodesOut = StepKind.of(steps.getFirst()) == StepKind.AWAIT_PEERS;
-        return takesNodesOut ? spared(order, members, nodes.getFirst(), steps) : new Ready(steps);
+        return takesNodesOut ? checkCapacity(spec, clusterSnapshot, nodes.getFirst(), steps) : new Ready(steps);
     }
 
-    private static OperationPlan spared(
-            OperationOrder order, ClusterState.Members members, Node first, List<OperationStep> steps) {
-        long inService = Serving.peersInService(members, first);
-        long needed = Serving.peersNeeded(members, first, order.parameters());
+    private static OperationPlan checkCapacity(
+            OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot, Node first, List<OperationStep> steps) {
+        long inService = ServingCapacity.peersInService(clusterSnapshot, first);
+        long needed = ServingCapacity.peersNeeded(clusterSnapshot, first, spec.parameters());
         if (inService >= needed) {
             return new Ready(steps);
         }
-        if (inService == 0 && members.takesTraffic(first)) {
-            return Refused.because(
+        if (inService == 0 && clusterSnapshot.takesTraffic(first)) {
+            return Rejected.of(
                     ProblemCode.LAST_HEALTHY_NODE,
-                    ("%s is the last node of %s that takes traffic. Bring another one into service first, or repeat this"
+                    ("%s is the last serving node of %s. Bring another node into service first, or retry"
                                     + " with force=true and a reason.")
-                            .formatted(first.id(), members.cluster().id()));
+                            .formatted(first.id(), clusterSnapshot.cluster().id()));
         }
-        return Refused.because(
+        return Rejected.of(
                 ProblemCode.CLUSTER_NOT_READY,
-                ("%d nodes of %s besides %s take traffic and %d are needed; out of service: %s. Bring these back first,"
-                                + " allow more in maxUnavailable, or repeat this with force=true and a reason.")
-                        .formatted(inService, members.cluster().id(), first.id(), needed, outOfService(members)));
+                ("%d nodes of %s other than %s are serving traffic, but %d are required; out of service: %s."
+                                + " Restore them, increase maxUnavailable, or retry with force=true and a reason.")
+                        .formatted(
+                                inService,
+                                clusterSnapshot.cluster().id(),
+                                first.id(),
+                                needed,
+                                outOfService(clusterSnapshot)));
     }
 
-    private static String outOfService(ClusterState.Members members) {
-        return members.nodes().stream()
-                .filter(node -> !members.takesTraffic(node))
+    private static String outOfService(ClusterState.ClusterSnapshot clusterSnapshot) {
+        return clusterSnapshot.nodes().stream()
+                .filter(node -> !clusterSnapshot.takesTraffic(node))
                 .map(node -> node.id().value())
                 .collect(Collectors.joining(", "));
     }
 
-    private static List<StepKind> kinds(OperationType type, Node node) {
-        boolean isOut = node.adminState() == AdminState.MAINTENANCE;
+    private static List<StepKind> stepKinds(OperationType type, Node node) {
+        boolean inMaintenance = node.adminState() == AdminState.MAINTENANCE;
         return switch (type) {
             case DRAIN -> List.of(StepKind.AWAIT_PEERS, StepKind.DRAIN, StepKind.AWAIT_IDLE);
             case MAINTENANCE ->
-                isOut
+                inMaintenance
                         ? List.of(StepKind.MAINTENANCE)
                         : List.of(StepKind.AWAIT_PEERS, StepKind.DRAIN, StepKind.AWAIT_IDLE, StepKind.MAINTENANCE);
             case ENABLE -> List.of(StepKind.ENABLE, StepKind.AWAIT_TRAFFIC);
             case ROLLING_RESTART ->
-                isOut
+                inMaintenance
                         ? List.of(
                                 StepKind.AWAIT_PEERS,
                                 StepKind.RESTART,
-                                StepKind.AWAIT_ANSWERS,
+                                StepKind.AWAIT_HEALTHY,
                                 StepKind.ENABLE,
                                 StepKind.AWAIT_TRAFFIC)
                         : List.of(
@@ -149,22 +158,23 @@ public sealed interface OperationPlan {
                                 StepKind.AWAIT_IDLE,
                                 StepKind.MAINTENANCE,
                                 StepKind.RESTART,
-                                StepKind.AWAIT_ANSWERS,
+                                StepKind.AWAIT_HEALTHY,
                                 StepKind.ENABLE,
                                 StepKind.AWAIT_TRAFFIC);
-            case RESTART -> throw new IllegalArgumentException("the restart of a server has a plan of its own");
+            case RESTART -> throw new IllegalArgumentException("PostgreSQL server restarts are planned separately");
         };
     }
 
-    private static List<FieldError> strangers(List<NodeId> wanted, ClusterState.Members members) {
-        Set<NodeId> known = members.nodes().stream().map(Node::id).collect(Collectors.toSet());
+    private static List<FieldError> validateNodes(
+            List<NodeId> requested, ClusterState.ClusterSnapshot clusterSnapshot) {
+        Set<NodeId> known = clusterSnapshot.nodes().stream().map(Node::id).collect(Collectors.toSet());
         List<FieldError> errors = new ArrayList<>();
-        for (int index = 0; index < wanted.size(); index++) {
-            if (!known.contains(wanted.get(index))) {
+        for (int index = 0; index < requested.size(); index++) {
+            if (!known.contains(requested.get(index))) {
                 errors.add(new FieldError(
                         "nodes[" + index + "]",
-                        wanted.get(index) + " is no node of "
-                                + members.cluster().id()));
+                        requested.get(index) + " is not a node of "
+                                + clusterSnapshot.cluster().id()));
             }
         }
         return errors;

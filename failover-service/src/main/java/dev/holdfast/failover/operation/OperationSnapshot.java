@@ -7,28 +7,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Every fact that a decision on an operation rests on.
+ * All inputs of a decision on an operation.
  *
- * @param now by the store's clock
- * @param watchedSince since when this runner has followed the operation without a gap, by the store's clock
- * @param cluster empty when it has been deleted
+ * @param now the time by the store's clock
+ * @param observedSince since when this reconciler has observed the operation continuously, by the store's clock
+ * @param cluster empty if the cluster has been deleted
  * @param gateways the addresses of all gateways
  */
 public record OperationSnapshot(
         Instant now,
-        Instant watchedSince,
+        Instant observedSince,
         Trigger trigger,
         Operation operation,
-        Optional<ClusterState.Members> cluster,
+        Optional<ClusterState.ClusterSnapshot> cluster,
         List<String> gateways,
-        Evidence evidence,
-        Limits limits) {
+        OperationObservations observations,
+        OperationTimeouts timeouts) {
 
     public OperationSnapshot {
         gateways = List.copyOf(gateways);
     }
 
     OperationSnapshot with(Operation next) {
-        return new OperationSnapshot(now, watchedSince, trigger, next, cluster, gateways, evidence, limits);
+        return new OperationSnapshot(now, observedSince, trigger, next, cluster, gateways, observations, timeouts);
     }
 }

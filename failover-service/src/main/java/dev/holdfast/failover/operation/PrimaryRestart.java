@@ -1,9 +1,9 @@
 package dev.holdfast.failover.operation;
 
-/** How the server of a PostgreSQL cluster's primary is restarted. */
+/** How to restart the primary of a PostgreSQL cluster. */
 public enum PrimaryRestart {
-    /** Another node becomes primary first, which interrupts writes for less. */
+    /** Switches over to another node first, which shortens the write outage. */
     SWITCHOVER,
-    /** It stays the primary; writes wait until it is back. */
+    /** The node remains the primary, and writes block until it has restarted. */
     IN_PLACE
 }

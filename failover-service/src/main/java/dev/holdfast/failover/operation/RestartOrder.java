@@ -8,29 +8,30 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The order of a rolling restart. Nodes that take no traffic come first, since restarting them costs nothing. Then one
- * zone comes after another, so that a version that doesn't start harms one zone only. Ids make the order stable.
+ * Determines the node order of a rolling restart. Nodes without traffic come first, because restarting them has no
+ * impact. The rest follow zone by zone, so that a version that fails to start affects only one zone. Node IDs break
+ * ties.
  */
 public final class RestartOrder {
 
     private RestartOrder() {}
 
     /**
-     * Orders {@code wanted}, or every enabled node when none is wanted in particular: a node that an operator has taken
-     * out of service stays out unless it is named.
+     * Sorts the requested nodes, or all enabled nodes if none is requested. A node that an operator took out of service
+     * is included only if requested.
      */
-    public static List<Node> of(ClusterState.Members members, Set<NodeId> wanted) {
-        return members.nodes().stream()
-                .filter(node -> wanted.isEmpty() ? Serving.isEnabled(node) : wanted.contains(node.id()))
-                .sorted(Comparator.comparing((Node node) -> members.takesTraffic(node))
+    public static List<Node> of(ClusterState.ClusterSnapshot clusterSnapshot, Set<NodeId> requested) {
+        return clusterSnapshot.nodes().stream()
+                .filter(node -> requested.isEmpty() ? ServingCapacity.isEnabled(node) : requested.contains(node.id()))
+                .sorted(Comparator.comparing((Node node) -> clusterSnapshot.takesTraffic(node))
                         .thenComparing(Node::region)
                         .thenComparing(Node::zone)
                         .thenComparing(Node::id))
                 .toList();
     }
 
-    /** Whether both may be out of service together: zones are restarted one at a time. */
-    static boolean shareZone(Node one, Node other) {
+    /** Returns whether both nodes are in one zone and may therefore be out of service together. */
+    static boolean inSameZone(Node one, Node other) {
         return one.region().equals(other.region()) && one.zone().equals(other.zone());
     }
 }

@@ -1,10 +1,10 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.failover.operation.Evidence.Checks;
-import dev.holdfast.failover.operation.Evidence.GatewayAnswer;
-import dev.holdfast.failover.operation.Evidence.RestartAnswer;
+import dev.holdfast.failover.operation.OperationObservations.CheckHistory;
+import dev.holdfast.failover.operation.OperationObservations.GatewayResult;
+import dev.holdfast.failover.operation.OperationObservations.RestartResult;
 import dev.holdfast.model.operation.StepState;
-import dev.holdfast.model.replication.Servicing.Restart;
+import dev.holdfast.model.replication.MaintenanceTasks.Restart;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import java.util.Map;
@@ -13,95 +13,96 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The conditions on which a step takes an edge. */
+/** The guard conditions of step transitions. */
 enum StepGuard {
-    NODE_GONE("the node has been deleted", situation -> situation.node().isEmpty()),
+    NODE_DELETED("the node has been deleted", context -> context.node().isEmpty()),
     NOT_NEEDED(
-            "the operation ends early and the node is safe without this step",
-            situation -> situation.isStopping() && !situation.isNeededForSafety()),
-    HAS_TURN("it is this step's turn", StepSituation::hasTurn),
-    STOPPING("the operation ends early", StepSituation::isStopping),
+            "the operation is stopping and the node is safe without this step",
+            context -> context.isStopping() && !context.isNeededForSafety()),
+    CAN_START("the step is next in the plan and may start", StepContext::canStart),
+    STOPPING("the operation is stopping", StepContext::isStopping),
     STOPPING_BEFORE_CONFIRMATION(
-            "the operation ends early, and an operator was to restart the node",
-            situation -> situation.isStopping() && situation.hook().isEmpty()),
+            "the operation is stopping while a manual restart is unconfirmed",
+            context -> context.isStopping() && context.restartHook().isEmpty()),
     STOPPING_AS_PRIMARY(
-            "the operation ends early, the node is the primary, and all is settled",
-            situation -> situation.isStopping() && situation.replicating().isSettledOn(situation.nodeId())),
-    ENOUGH_PEERS("enough other nodes take traffic", StepSituation::hasEnoughPeers),
-    IS_DRAINING("the node is DRAINING", situation -> situation.isAdministered(AdminState.DRAINING)),
-    IS_IN_MAINTENANCE("the node is in MAINTENANCE", situation -> situation.isAdministered(AdminState.MAINTENANCE)),
-    IS_ENABLED("the node is ENABLED", situation -> situation.isAdministered(AdminState.ENABLED)),
-    CHANGED_BY_OTHERS("somebody else has changed the node's admin state", StepSituation::isChangedByOthers),
-    GATEWAYS_IDLE("every gateway routes by a table that knows of it and has no request left at the node", situation -> {
-        Map<String, GatewayAnswer> answers =
-                situation.snapshot().evidence().gateways().getOrDefault(situation.nodeId(), Map.of());
-        Optional<Node> node = situation.node();
-        return !situation.snapshot().gateways().isEmpty()
+            "the operation is stopping, the node is the primary, and the cluster is stable",
+            context -> context.isStopping() && context.replicationStatus().isStablePrimary(context.nodeId())),
+    ENOUGH_PEERS("enough other nodes are serving traffic", StepContext::hasEnoughPeers),
+    IS_DRAINING("the node is DRAINING", context -> context.hasAdminState(AdminState.DRAINING)),
+    IS_IN_MAINTENANCE("the node is in MAINTENANCE", context -> context.hasAdminState(AdminState.MAINTENANCE)),
+    IS_ENABLED("the node is ENABLED", context -> context.hasAdminState(AdminState.ENABLED)),
+    CHANGED_EXTERNALLY("another user changed the node's admin state", StepContext::isChangedExternally),
+    GATEWAYS_IDLE("every gateway has applied the change and has no in-flight requests to the node", context -> {
+        Map<String, GatewayResult> results =
+                context.snapshot().observations().gateways().getOrDefault(context.nodeId(), Map.of());
+        Optional<Node> node = context.node();
+        return !context.snapshot().gateways().isEmpty()
                 && node.isPresent()
-                && situation.snapshot().gateways().stream()
-                        .allMatch(gateway -> isIdle(node.get(), answers.get(gateway)));
+                && context.snapshot().gateways().stream().allMatch(gateway -> isIdle(node.get(), results.get(gateway)));
     }),
-    RESTART_DONE(
-            "the restart hook answered that the old process has ended",
-            situation -> restart(situation) instanceof RestartAnswer.Done),
-    RESTART_REFUSED("the restart hook declined", situation -> restart(situation) instanceof RestartAnswer.Refused),
+    RESTART_COMPLETED(
+            "the restart hook reported that the old process exited",
+            context -> restartResult(context) instanceof RestartResult.Completed),
+    RESTART_REJECTED(
+            "the restart hook rejected the request",
+            context -> restartResult(context) instanceof RestartResult.Rejected),
     CONFIRMED(
-            "it waits for an operator, who confirms this node",
-            situation -> waitsForOperator(situation)
-                    && situation.snapshot().trigger() instanceof Trigger.Confirm confirm
-                    && confirm.node().map(situation.nodeId()::equals).orElseGet(() -> onlyOneWaits(situation))),
-    ANSWERED("the node has answered `rise` checks in a row since its restart", situation -> {
-        Checks checks = situation.snapshot().evidence().checksOf(situation.nodeId());
-        return checks.successes() >= situation.check().rise()
-                && checks.firstAskedAt()
+            "an operator confirmed the restart of this node",
+            context -> isWaitingForOperator(context)
+                    && context.snapshot().trigger() instanceof Trigger.Confirm confirm
+                    && confirm.node().map(context.nodeId()::equals).orElseGet(() -> isOnlyWaitingStep(context))),
+    CHECKS_PASSED("the node passed `rise` consecutive health checks since its restart", context -> {
+        CheckHistory checkHistory = context.snapshot().observations().checksOf(context.nodeId());
+        return checkHistory.successes() >= context.healthCheck().rise()
+                && checkHistory
+                        .firstRequestedAt()
                         .filter(first ->
-                                !first.isBefore(situation.step().startedAt().orElse(first)))
+                                !first.isBefore(context.step().startedAt().orElse(first)))
                         .isPresent();
     }),
     IS_READY(
-            "the node is enabled, synchronised and healthy",
-            situation -> situation
-                    .node()
-                    .filter(node -> Serving.isReady(situation.members(), node))
+            "the node is enabled, synchronized and healthy",
+            context -> context.node()
+                    .filter(node -> ServingCapacity.isReady(context.clusterSnapshot(), node))
                     .isPresent()),
-    CAN_BE_SPARED(
-            "the primary is STEADY, its synchronous settings are claimed, nothing is being restarted or cloned, and enough"
+    SAFE_TO_STOP(
+            "the phase is STEADY, the desired quorum is guaranteed, no restart or clone is in progress, and enough"
                     + " other standbys acknowledge writes",
-            situation -> situation
-                    .replicating()
-                    .canSpare(situation.nodeId(), situation.parameters().force())),
+            context -> context.replicationStatus()
+                    .canStop(context.nodeId(), context.parameters().force())),
     SWITCHED_OVER(
-            "another node is the primary, and all is settled",
-            situation -> situation.replicating().isSwitchedFrom(situation.nodeId())),
-    CALLED_OFF(
-            "a switchover or failover that began since was called off: the node is the primary, and all is settled",
-            StepSituation::isCalledOff),
+            "another node is the primary and the cluster is stable",
+            context -> context.replicationStatus().hasSwitchedOverFrom(context.nodeId())),
+    SWITCHOVER_CANCELED(
+            "a switchover or failover was canceled during this step, and the node is the stable primary",
+            StepContext::isSwitchoverCanceled),
     SERVER_RESTARTED(
-            "the server runs anew, and takes writes or follows", situation -> situation.isRestart(Restart.State.DONE)),
-    SERVER_RESTART_GIVEN_UP(
-            "the restart was given up: it took too long, or roles began to change",
-            situation -> situation.isRestart(Restart.State.GIVEN_UP)),
+            "the server has restarted and accepts writes or follows the primary",
+            context -> context.isRestartInState(Restart.State.DONE)),
+    SERVER_RESTART_ABORTED(
+            "the restart was aborted because it timed out or a role change started",
+            context -> context.isRestartInState(Restart.State.ABORTED)),
     BECAME_PRIMARY(
-            "the node has become the primary, and it was not asked to restart a primary in its place",
-            situation -> situation.replicating().isPrimary(situation.nodeId())
-                    && situation.restart().isEmpty()
-                    && situation.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER),
+            "the node has become the primary and an in-place restart was not requested",
+            context -> context.replicationStatus().isPrimary(context.nodeId())
+                    && context.restart().isEmpty()
+                    && context.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER),
     IS_REPLICATING(
-            "the primary is STEADY, the synchronous settings are claimed, and the node is the primary or among the"
-                    + " synchronous standbys",
-            situation -> situation.replicating().isReplicating(situation.nodeId())),
+            "the phase is STEADY, the desired quorum is guaranteed, and the node is the primary or a"
+                    + " synchronous standby",
+            context -> context.replicationStatus().isReplicating(context.nodeId())),
     TIMED_OUT_WITHOUT_GATEWAYS(
             "the step timed out and no gateway is known",
-            situation -> situation.snapshot().gateways().isEmpty()
-                    && !situation.snapshot().now().isBefore(situation.deadline())),
-    TIME_IS_UP("its time is up", situation -> !situation.snapshot().now().isBefore(situation.deadline()));
+            context -> context.snapshot().gateways().isEmpty()
+                    && !context.snapshot().now().isBefore(context.deadline())),
+    TIMED_OUT("the step timed out", context -> !context.snapshot().now().isBefore(context.deadline()));
 
     private final String description;
 
-    @SuppressWarnings("ImmutableEnumChecker") // Each is a function of its argument alone.
-    private final Predicate<StepSituation> condition;
+    @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless.
+    private final Predicate<StepContext> condition;
 
-    StepGuard(String description, Predicate<StepSituation> condition) {
+    StepGuard(String description, Predicate<StepContext> condition) {
         this.description = description;
         this.condition = condition;
     }
@@ -110,38 +111,38 @@ enum StepGuard {
         return description;
     }
 
-    boolean holds(StepSituation situation) {
-        return condition.test(situation);
+    boolean holds(StepContext context) {
+        return condition.test(context);
     }
 
-    /** Whether the step goes on only when an operator confirms. */
-    static boolean waitsForOperator(StepSituation situation) {
-        return situation.kind() == StepKind.RESTART
-                && situation.step().state() == StepState.RUNNING
-                && situation.hook().isEmpty();
+    /** Returns whether the step continues only after an operator's confirmation. */
+    static boolean isWaitingForOperator(StepContext context) {
+        return context.kind() == StepKind.RESTART
+                && context.step().state() == StepState.RUNNING
+                && context.restartHook().isEmpty();
     }
 
-    /** The steps that go on only when an operator confirms. */
-    static Stream<StepSituation> waitingForOperator(Progress progress) {
-        return progress.nodesUnderWay().stream()
-                .flatMap(node -> progress.firstOpen(node).stream())
-                .map(place -> new StepSituation(progress, progress.step(place)))
-                .filter(StepGuard::waitsForOperator);
+    /** Returns the steps that continue only after an operator's confirmation. */
+    static Stream<StepContext> stepsWaitingForOperator(OperationProgress progress) {
+        return progress.nodesInProgress().stream()
+                .flatMap(node -> progress.firstUnfinishedStep(node).stream())
+                .map(index -> new StepContext(progress, progress.step(index)))
+                .filter(StepGuard::isWaitingForOperator);
     }
 
-    private static boolean onlyOneWaits(StepSituation situation) {
-        return waitingForOperator(situation.progress()).count() == 1;
+    private static boolean isOnlyWaitingStep(StepContext context) {
+        return stepsWaitingForOperator(context.progress()).count() == 1;
     }
 
-    /** Whether the gateway has let go of the node: it knows the change, and what it sent before has ended. */
-    static boolean isIdle(Node node, @Nullable GatewayAnswer answer) {
-        return answer instanceof GatewayAnswer.Answered answered
-                && !node.version().isAfter(answered.view().tableRevision())
-                && !answered.view().takesTraffic()
-                && answered.view().hasNothingLeft();
+    /** Returns whether the gateway has applied the node's change and has no in-flight requests to it. */
+    static boolean isIdle(Node node, @Nullable GatewayResult result) {
+        return result instanceof GatewayResult.Responded responded
+                && !node.version().isAfter(responded.view().tableRevision())
+                && !responded.view().takesTraffic()
+                && responded.view().drained();
     }
 
-    private static @Nullable RestartAnswer restart(StepSituation situation) {
-        return situation.snapshot().evidence().restarts().get(situation.nodeId());
+    private static @Nullable RestartResult restartResult(StepContext context) {
+        return context.snapshot().observations().restarts().get(context.nodeId());
     }
 }

@@ -4,63 +4,68 @@ import dev.holdfast.model.operation.OperationStep;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** What a step of an operation on a node does. Stored operations name these: constants are only ever added. */
+/** The kinds of operation steps. Stored operations refer to these by name, so constants may only be added. */
 public enum StepKind {
-    /** Waits until enough other nodes take traffic. */
-    AWAIT_PEERS("until enough other nodes take traffic"),
-    /** Orders that the node gets no new requests. */
-    DRAIN("until the node is ordered to drain"),
-    /** Waits until every gateway knows that order and has no request left at the node. */
-    AWAIT_IDLE("until no gateway has a request left at the node"),
+    /** Waits until enough other nodes serve traffic. */
+    AWAIT_PEERS("until enough other nodes serve traffic"),
+    /** Stops new requests to the node. */
+    DRAIN("until the node is set to DRAINING"),
+    /** Waits until every gateway has applied the drain and has no in-flight requests to the node. */
+    AWAIT_IDLE("until no gateway has in-flight requests to the node"),
     /** Takes the drained node out of service. */
     MAINTENANCE("until the node is in maintenance"),
-    /** Has the node restarted, by the cluster's hook or by an operator. */
+    /** Restarts the node through the cluster's restart hook or an operator. */
     RESTART("until the node has been restarted"),
-    /** Checks the node until it has answered often enough since the restart. */
-    AWAIT_ANSWERS("until the restarted node has answered its checks"),
-    /** Brings the node back into service. */
+    /** Checks the node until it has passed enough health checks since the restart. */
+    AWAIT_HEALTHY("until the restarted node passes its health checks"),
+    /** Returns the node to service. */
     ENABLE("until the node is enabled"),
-    /** Waits until the node is synchronised and healthy. */
-    AWAIT_TRAFFIC("until the node takes traffic"),
-    /** Takes a node that was restarted, but takes no traffic, out of service again. */
+    /** Waits until the node is synchronized and healthy. */
+    AWAIT_TRAFFIC("until the node receives traffic"),
+    /** Takes a restarted node that receives no traffic out of service again. */
     WITHDRAW("until the node is in maintenance again"),
-    /** Waits until the cluster can spare the node's PostgreSQL server. */
-    AWAIT_STANDBYS("until the cluster can spare its server"),
-    /** Has another node become the primary. */
+    /** Waits until the node's PostgreSQL server can be stopped safely. */
+    AWAIT_STANDBYS("until the server can be stopped safely"),
+    /** Switches over to another node. */
     SWITCH_OVER("until another node is the primary"),
-    /** Has the node's agent restart PostgreSQL. */
-    RESTART_SERVER("until its server has been restarted"),
-    /** Waits until the node replicates again and the synchronous settings are claimed. */
-    AWAIT_REPLICATION("until it replicates and the synchronous settings are claimed");
+    /** Restarts PostgreSQL through the node's agent. */
+    RESTART_SERVER("until the server has been restarted"),
+    /** Waits until the node replicates again and the desired synchronous quorum is guaranteed. */
+    AWAIT_REPLICATION("until the node replicates and the desired synchronous quorum is guaranteed");
 
-    private final String waitsFor;
-    private final String written;
+    private final String waitDescription;
+    private final String externalName;
 
-    StepKind(String waitsFor) {
-        this.waitsFor = waitsFor;
-        this.written = name().toLowerCase(Locale.ROOT).replace('_', '-');
+    StepKind(String waitDescription) {
+        this.waitDescription = waitDescription;
+        this.externalName = name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** As it stands in {@link OperationStep#kind()}, such as {@code await-idle}. */
-    public String written() {
-        return written;
+    /** Returns the name used in {@link OperationStep#kind()}, such as {@code await-idle}. */
+    public String externalName() {
+        return externalName;
     }
 
-    /** Whether it is the first step of a node: until it has its turn, nothing is done to the node. */
-    boolean beginsNode() {
+    /** Returns whether this is the first step of a node. The node is not modified before this step starts. */
+    boolean isFirstStepOfNode() {
         return this == AWAIT_PEERS || this == AWAIT_STANDBYS;
     }
 
-    /** How a wait for the step's end is told to people. */
-    public String waitsFor() {
-        return waitsFor;
+    /** Describes what the step waits for, for use in messages. */
+    public String waitDescription() {
+        return waitDescription;
     }
 
-    /** An unknown kind is an {@link IllegalArgumentException}: this service is older than the operation. */
+    /**
+     * Returns the kind of the step.
+     *
+     * @throws IllegalArgumentException if the kind is unknown, because a newer version created the operation
+     */
     public static StepKind of(OperationStep step) {
         return Arrays.stream(values())
-                .filter(kind -> kind.written.equals(step.kind()))
+                .filter(kind -> kind.externalName.equals(step.kind()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("this version knows no step of kind " + step.kind()));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("step kind " + step.kind() + " is not supported by this version"));
     }
 }

@@ -3,10 +3,10 @@ package dev.holdfast.failover.operation;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 
-/** Why an operation is looked at. */
+/** The reason for evaluating an operation. */
 public sealed interface Trigger {
 
-    /** The names of the triggers, as the edges use them. */
+    /** The trigger kinds used in the transition table. */
     enum Kind {
         TICK,
         CONFIRM,
@@ -15,7 +15,7 @@ public sealed interface Trigger {
 
     Kind kind();
 
-    /** Time has passed, or facts have changed. */
+    /** Time has passed or the state has changed. */
     record Tick() implements Trigger {
         @Override
         public Kind kind() {
@@ -24,9 +24,9 @@ public sealed interface Trigger {
     }
 
     /**
-     * An operator has done what the operation waits for.
+     * An operator confirmed the manual step that the operation is waiting for.
      *
-     * @param node whose step is confirmed; empty for the only one that waits
+     * @param node the node whose step is confirmed; empty for the only waiting node
      */
     record Confirm(String operator, Optional<NodeId> node) implements Trigger {
         @Override
@@ -35,7 +35,7 @@ public sealed interface Trigger {
         }
     }
 
-    /** An operator wants the operation to end early, safely. */
+    /** An operator requested that the operation stop safely. */
     record Cancel(String operator) implements Trigger {
         @Override
         public Kind kind() {

@@ -1,4 +1,4 @@
-/** Decides what an operation on a cluster does next, from facts alone: no clock, no I/O. */
+/** Pure decision logic for cluster operations, without clock access or I/O. */
 @NullMarked
 package dev.holdfast.failover.operation;
 

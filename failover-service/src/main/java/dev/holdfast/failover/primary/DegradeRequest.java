@@ -13,8 +13,8 @@ import jakarta.validation.constraints.Size;
  * @param reason recorded in the journal
  */
 public record DegradeRequest(
-        @NotBlank(message = "is required, and is recorded in the journal")
-        @Size(max = FailoverRequest.MAX_REASON)
+        @NotBlank(message = "is required and is recorded in the journal")
+        @Size(max = FailoverRequest.MAX_REASON_LENGTH)
         @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE)
         String reason) {
 

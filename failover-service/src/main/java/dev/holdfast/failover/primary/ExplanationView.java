@@ -3,32 +3,32 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.api.PrimaryView;
 import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.replication.Refusal;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * What would be done about a cluster's primary now, and why or why not.
+ * What Holdfast would do about a cluster's primary now, and why.
  *
- * @param primary as stored; empty before the first one is appointed
- * @param promise what holds in the present phase
- * @param verdict of the observers on the primary
+ * @param primary the stored state; empty until the cluster is bootstrapped
+ * @param phaseDescription description of the current phase
+ * @param verdict the observers' verdict on the primary
  * @param next the steps that would be taken now, each with its reason
- * @param orders that would be given now
- * @param inaction why the primary is not replaced although something is wrong
- * @param automaticFailover why no failover would begin by itself if the primary were lost now; empty when one would
- * @param silent nodes whose agent does not answer, with what happened
- * @param nodes what each agent says
+ * @param commands the commands that would be sent now
+ * @param blockedReason why the primary is not being replaced despite a problem
+ * @param automaticFailoverBlockedReason why no automatic failover would start if the primary failed now; empty if one would
+ * @param unreachable the error for each node whose agent is unreachable
+ * @param nodes the report of each agent
  */
 public record ExplanationView(
         Optional<PrimaryView> primary,
-        String promise,
+        String phaseDescription,
         HealthStatus verdict,
         List<String> next,
-        List<String> orders,
-        Optional<Refusal> inaction,
-        Optional<Refusal> automaticFailover,
-        Map<NodeId, String> silent,
+        List<String> commands,
+        Optional<Rejection> blockedReason,
+        Optional<Rejection> automaticFailoverBlockedReason,
+        Map<NodeId, String> unreachable,
         Map<NodeId, AgentReport> nodes) {}

@@ -1,11 +1,11 @@
 package dev.holdfast.failover.primary;
 
 import dev.holdfast.api.PrimaryView;
-import dev.holdfast.failover.agent.AgentSurvey;
+import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.web.Caller;
-import dev.holdfast.platform.web.Force;
+import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Takes orders to replace the primary of a cluster, and to let it be. */
+/** Handles requests to start, cancel, pause and resume failovers and switchovers. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Failover")
@@ -37,16 +37,16 @@ import org.springframework.web.bind.annotation.RestController;
         content = @Content(schema = @Schema(implementation = PrimaryView.class)))
 @ApiResponse(
         responseCode = "409",
-        description = "Rejected with `failover-refused`; see `refusal` and `detail`",
+        description = "Rejected with `failover-rejected`; see `rejection` and `detail`",
         content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE))
 class FailoverController {
 
-    private final FailoverDesk desk;
-    private final PrimaryAnswers answers;
+    private final FailoverCommands commands;
+    private final PrimaryRequestHandler requestHandler;
 
-    FailoverController(FailoverDesk desk, PrimaryAnswers answers) {
-        this.desk = desk;
-        this.answers = answers;
+    FailoverController(FailoverCommands commands, PrimaryRequestHandler requestHandler) {
+        this.commands = commands;
+        this.requestHandler = requestHandler;
     }
 
     @PostMapping("/failover")
@@ -59,14 +59,14 @@ class FailoverController {
             WriteRequest write) {
         FailoverRequest request = body == null ? FailoverRequest.EMPTY : body;
         if (request.allowDataLoss()) {
-            Force.requireAllowed("allowDataLoss", request.reason());
+            SafetyOverride.requireAllowed("allowDataLoss", request.reason());
         }
         String caller = Caller.current().name();
-        return ask(
+        return submit(
                 write,
                 id,
                 Optional.of(request),
-                new FailoverDesk.Asked(
+                new FailoverCommands.RequestTemplate(
                         request.epoch(),
                         epoch -> new OperatorRequest.Failover(
                                 epoch,
@@ -87,14 +87,14 @@ class FailoverController {
         SwitchoverRequest request = body == null ? SwitchoverRequest.EMPTY : body;
         String caller = Caller.current().name();
         if (request.at().isPresent()) {
-            return answers.perform(
-                    write, id, Optional.of(request), change -> FailoverDesk.schedule(change, id, request, caller));
+            return requestHandler.perform(
+                    write, id, Optional.of(request), change -> FailoverCommands.schedule(change, id, request, caller));
         }
-        return ask(
+        return submit(
                 write,
                 id,
                 Optional.of(request),
-                new FailoverDesk.Asked(
+                new FailoverCommands.RequestTemplate(
                         request.epoch(),
                         epoch -> new OperatorRequest.Switchover(
                                 epoch,
@@ -108,9 +108,10 @@ class FailoverController {
             operationId = "cancelScheduledSwitchover",
             summary = "Cancel a scheduled switchover",
             description = "Use `/failover/cancel` for a switchover that has started.")
-    ResponseEntity<?> unschedule(@PathVariable ClusterId id, WriteRequest write) {
+    ResponseEntity<?> cancelScheduledSwitchover(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return answers.perform(write, id, Optional.empty(), change -> FailoverDesk.unschedule(change, id, caller));
+        return requestHandler.perform(
+                write, id, Optional.empty(), change -> FailoverCommands.cancelScheduledSwitchover(change, id, caller));
     }
 
     @PostMapping("/failover/cancel")
@@ -118,11 +119,12 @@ class FailoverController {
             Cancels a running failover or switchover before promotion. The primary continues in a new epoch.""")
     ResponseEntity<?> cancel(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return ask(
+        return submit(
                 write,
                 id,
                 Optional.empty(),
-                new FailoverDesk.Asked(Optional.empty(), epoch -> new OperatorRequest.Cancel(epoch, caller)));
+                new FailoverCommands.RequestTemplate(
+                        Optional.empty(), epoch -> new OperatorRequest.Cancel(epoch, caller)));
     }
 
     @PostMapping("/failover/acknowledge")
@@ -131,11 +133,11 @@ class FailoverController {
             adopts the current primary; first make sure that no other control plane manages the cluster.""")
     ResponseEntity<?> acknowledge(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return ask(
+        return submit(
                 write,
                 id,
                 Optional.empty(),
-                new FailoverDesk.Asked(
+                new FailoverCommands.RequestTemplate(
                         Optional.empty(), epoch -> new OperatorRequest.AcknowledgeFlapping(epoch, caller)));
     }
 
@@ -144,13 +146,13 @@ class FailoverController {
             Lets a primary whose commits wait for a missing standby acknowledge them alone. Quorum durability and \
             automatic failover resume when a standby has caught up. Requires the scope `admin`.""")
     ResponseEntity<?> degrade(@PathVariable ClusterId id, @Valid @RequestBody DegradeRequest body, WriteRequest write) {
-        Force.requireAllowed("degrade", Optional.of(body.reason()));
+        SafetyOverride.requireAllowed("degrade", Optional.of(body.reason()));
         String caller = Caller.current().name();
-        return ask(
+        return submit(
                 write,
                 id,
                 Optional.of(body),
-                new FailoverDesk.Asked(
+                new FailoverCommands.RequestTemplate(
                         Optional.empty(), epoch -> new OperatorRequest.Degrade(epoch, caller, body.reason())));
     }
 
@@ -161,19 +163,21 @@ class FailoverController {
             description = "Running and manual failovers are not affected.")
     ResponseEntity<?> pause(@PathVariable ClusterId id, @Valid @RequestBody PauseRequest body, WriteRequest write) {
         String caller = Caller.current().name();
-        return answers.perform(
-                write, id, Optional.of(body), change -> FailoverDesk.pause(change, id, caller, body.reason()));
+        return requestHandler.perform(
+                write, id, Optional.of(body), change -> FailoverCommands.pause(change, id, caller, body.reason()));
     }
 
     @PostMapping("/failover/resume")
     @Operation(operationId = "resumeAutomaticFailover", summary = "Resume automatic failover")
     ResponseEntity<?> resume(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return answers.perform(write, id, Optional.empty(), change -> FailoverDesk.resume(change, id, caller));
+        return requestHandler.perform(
+                write, id, Optional.empty(), change -> FailoverCommands.resume(change, id, caller));
     }
 
-    private ResponseEntity<?> ask(WriteRequest write, ClusterId id, Optional<?> body, FailoverDesk.Asked asked) {
-        AgentSurvey.Answers survey = desk.survey(id);
-        return answers.perform(write, id, body, change -> desk.request(change, id, survey, asked));
+    private ResponseEntity<?> submit(
+            WriteRequest write, ClusterId id, Optional<?> body, FailoverCommands.RequestTemplate request) {
+        ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
+        return requestHandler.perform(write, id, body, change -> commands.applyRequest(change, id, responses, request));
     }
 }

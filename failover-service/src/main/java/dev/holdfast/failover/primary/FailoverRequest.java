@@ -10,27 +10,29 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * What may be said about a failover.
+ * The options of a manual failover.
  *
- * @param target who shall become primary; default: the best standby
- * @param allowDataLoss promote also without proof that nothing acknowledged is lost; needs the scope admin
- *     and a reason; default false
- * @param reason for the journal
- * @param epoch the request is refused in another epoch than this; default: the present one
+ * @param target the node to promote; default: the best standby
+ * @param allowDataLoss promote even without proof that no acknowledged write is lost; requires the admin scope and a
+ *     reason; default false
+ * @param reason recorded in the journal
+ * @param epoch the request is rejected in any other epoch; default: the current epoch
  */
 public record FailoverRequest(
         Optional<NodeId> target,
         Boolean allowDataLoss,
-        Optional<@Size(max = MAX_REASON) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+        Optional<
+                        @Size(max = MAX_REASON_LENGTH)
+                        @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason,
         Optional<@Min(1) Long> epoch) {
 
-    static final int MAX_REASON = 1000;
+    static final int MAX_REASON_LENGTH = 1000;
 
     static final FailoverRequest EMPTY =
             new FailoverRequest(Optional.empty(), false, Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields arrive as null.
     public FailoverRequest {
         target = requireNonNullElse(target, Optional.empty());
         allowDataLoss = requireNonNullElse(allowDataLoss, false);

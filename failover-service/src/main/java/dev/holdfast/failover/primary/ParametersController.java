@@ -1,15 +1,15 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.agent.AgentSurvey;
+import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.NodeParameters;
 import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.ServerParameters;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
@@ -20,18 +20,18 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows how declared parameters have come to the servers. */
+/** Shows the rollout status of the declared PostgreSQL parameters. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "PostgreSQL")
 class ParametersController {
 
     private final ClusterStateStore store;
-    private final FailoverDesk desk;
+    private final FailoverCommands commands;
 
-    ParametersController(ClusterStateStore store, FailoverDesk desk) {
+    ParametersController(ClusterStateStore store, FailoverCommands commands) {
         this.store = store;
-        this.desk = desk;
+        this.commands = commands;
     }
 
     @GetMapping("/parameters")
@@ -40,37 +40,41 @@ class ParametersController {
             summary = "Get parameter status",
             description = "Compares the declared PostgreSQL parameters with those on each server.")
     ParametersView parameters(@PathVariable ClusterId id) {
-        AgentSurvey.Answers answers = desk.survey(id);
-        return store.read(view -> view(FailoverDesk.servers(view, id), answers));
+        ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
+        return store.read(view -> toView(FailoverCommands.requirePostgresCluster(view, id), responses));
     }
 
-    private static ParametersView view(ClusterState.Members members, AgentSurvey.Answers answers) {
-        Map<String, String> declared = members.cluster()
+    private static ParametersView toView(
+            ClusterState.ClusterSnapshot clusterSnapshot, ClusterAgentClient.StatusResponses responses) {
+        Map<String, String> declared = clusterSnapshot
+                .cluster()
                 .settings()
                 .postgresql()
                 .map(PostgresSettings::parameters)
                 .orElseThrow();
         String digest = ServerParameters.digest(declared);
         return new ParametersView(
-                members.cluster().id(),
+                clusterSnapshot.cluster().id(),
                 declared,
-                members.primary()
+                clusterSnapshot
+                        .primary()
                         .map(ClusterPrimary::record)
-                        .flatMap(record -> record.servicing().rollout()),
-                members.nodes().stream()
+                        .flatMap(record -> record.maintenanceTasks().rollout()),
+                clusterSnapshot.nodes().stream()
                         .map(Node::id)
                         .sorted()
-                        .map(node -> ofNode(node, digest, answers))
+                        .map(node -> nodeStatus(node, digest, responses))
                         .toList());
     }
 
-    private static ParametersView.OfNode ofNode(NodeId node, String declared, AgentSurvey.Answers answers) {
-        Optional<NodeParameters> its =
-                Optional.ofNullable(answers.reports().get(node)).flatMap(report -> report.parameters());
-        boolean current = its.filter(known -> known.digest().equals(declared)
+    private static ParametersView.NodeParameterStatus nodeStatus(
+            NodeId node, String declared, ClusterAgentClient.StatusResponses responses) {
+        Optional<NodeParameters> reported =
+                Optional.ofNullable(responses.reports().get(node)).flatMap(report -> report.parameters());
+        boolean current = reported.filter(known -> known.digest().equals(declared)
                         && known.pendingRestart().isEmpty())
                 .isPresent();
-        return new ParametersView.OfNode(
-                node, current, its, Optional.ofNullable(answers.silent().get(node)));
+        return new ParametersView.NodeParameterStatus(
+                node, current, reported, Optional.ofNullable(responses.errors().get(node)));
     }
 }

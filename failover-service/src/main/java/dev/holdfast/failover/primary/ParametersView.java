@@ -1,7 +1,7 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.NodeParameters;
-import dev.holdfast.model.replication.Servicing;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import java.util.List;
@@ -9,20 +9,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which parameters the servers of a PostgreSQL cluster have.
+ * The parameter status of the servers in a PostgreSQL cluster.
  *
- * @param declared by the cluster
- * @param rollout how they come to the servers; empty before any were declared, and without a primary
+ * @param declared the parameters in the cluster declaration
+ * @param rollout the rollout progress; empty if no parameters were ever declared or there is no primary
  */
 public record ParametersView(
-        ClusterId cluster, Map<String, String> declared, Optional<Servicing.Rollout> rollout, List<OfNode> nodes) {
+        ClusterId cluster,
+        Map<String, String> declared,
+        Optional<MaintenanceTasks.Rollout> rollout,
+        List<NodeParameterStatus> nodes) {
 
     /**
-     * A node's server.
+     * The parameter status of one server.
      *
-     * @param current whether exactly the declared ones are in its configuration and in force
-     * @param parameters as its agent says; empty when it doesn't answer
-     * @param silent what happened when its agent was asked; empty when it answered
+     * @param current whether exactly the declared parameters are configured and in effect
+     * @param parameters as reported by the agent; empty if it is unreachable
+     * @param error why the agent could not be queried; empty if it responded
      */
-    public record OfNode(NodeId node, boolean current, Optional<NodeParameters> parameters, Optional<String> silent) {}
+    public record NodeParameterStatus(
+            NodeId node, boolean current, Optional<NodeParameters> parameters, Optional<String> error) {}
 }

@@ -8,13 +8,13 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 
 /**
- * Why automatic failover is paused.
+ * A request to pause automatic failover.
  *
- * @param reason for those who find it paused
+ * @param reason shown to other operators during the pause
  */
 public record PauseRequest(
-        @NotBlank(message = "is required: it tells those who find failover paused why")
-        @Size(max = FailoverRequest.MAX_REASON)
+        @NotBlank(message = "is required and is shown to other operators during the pause")
+        @Size(max = FailoverRequest.MAX_REASON_LENGTH)
         @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE)
         String reason) {
 

@@ -1,17 +1,17 @@
 package dev.holdfast.failover.primary;
 
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import java.util.Optional;
 
 /**
- * Whether automatic failover is paused in every cluster.
+ * The state of the global pause of automatic failover.
  *
- * @param paused by whom and why; empty when it is not. Single clusters may be paused besides.
+ * @param paused who paused it and why; empty if it is not paused. Individual clusters can be paused separately.
  */
 public record PauseView(Optional<ClusterPrimary.Pause> paused) {
 
-    static PauseView of(Optional<PauseEverywhere> pause) {
-        return new PauseView(pause.map(PauseEverywhere::pause));
+    static PauseView of(Optional<GlobalPause> pause) {
+        return new PauseView(pause.map(GlobalPause::pause));
     }
 }

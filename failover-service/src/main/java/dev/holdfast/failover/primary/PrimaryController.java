@@ -4,8 +4,8 @@ import dev.holdfast.api.PrimaryView;
 import dev.holdfast.api.ReplicationView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.failover.promotion.FailoverReadiness;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -18,25 +18,26 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows the primary of a cluster, and what would be done about it. */
+/** Shows a cluster's primary state, replication lag, failover readiness and next decision. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Failover")
 class PrimaryController {
 
     private final ClusterStateStore store;
-    private final FailoverDesk desk;
+    private final FailoverCommands commands;
 
-    PrimaryController(ClusterStateStore store, FailoverDesk desk) {
+    PrimaryController(ClusterStateStore store, FailoverCommands commands) {
         this.store = store;
-        this.desk = desk;
+        this.commands = commands;
     }
 
     @GetMapping("/primary")
     @Operation(operationId = "getPrimaryState", summary = "Get primary state")
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = PrimaryView.class)))
     ResponseEntity<PrimaryView> primary(@PathVariable ClusterId id) {
-        PrimaryView primary = store.read(view -> PrimaryView.of(view.pauseEverywhere(), FailoverDesk.primary(view, id)));
+        PrimaryView primary =
+                store.read(view -> PrimaryView.of(view.globalPause(), FailoverCommands.requirePrimary(view, id)));
         return ResponseEntity.ok().eTag(VersionTag.of(primary.version())).body(primary);
     }
 
@@ -46,7 +47,7 @@ class PrimaryController {
             summary = "Get replication lag",
             description = "Queries every agent of a PostgreSQL cluster.")
     ReplicationView replication(@PathVariable ClusterId id) {
-        return desk.replication(id);
+        return commands.replication(id);
     }
 
     @GetMapping("/readiness")
@@ -56,7 +57,7 @@ class PrimaryController {
             description =
                     "Queries every agent and reports whether a failover would succeed now, and what could be lost.")
     FailoverReadiness readiness(@PathVariable ClusterId id) {
-        return desk.readiness(id);
+        return commands.readiness(id);
     }
 
     @GetMapping("/explain")
@@ -65,6 +66,6 @@ class PrimaryController {
             summary = "Explain the failover decision",
             description = "Queries every agent and shows what Holdfast would do now and why.")
     ExplanationView explain(@PathVariable ClusterId id) {
-        return desk.explain(id);
+        return commands.explain(id);
     }
 }

@@ -1,10 +1,10 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.consistency.Findings;
-import dev.holdfast.failover.hook.HookEnd;
+import dev.holdfast.failover.consistency.ConsistencyFindings;
+import dev.holdfast.failover.hook.HookResult;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.FailoverEvent;
-import dev.holdfast.failover.promotion.HookPlan;
+import dev.holdfast.failover.promotion.HookPlanner;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -14,8 +14,8 @@ import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.store.StateChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +26,16 @@ import org.slf4j.LoggerFactory;
 /** Stores decisions about primaries together with the events that explain them. */
 final class PrimaryJournal {
 
-    static final String SERVICE = "failover-service";
+    static final String SERVICE_ACTOR = "failover-service";
 
     private static final Logger log = LoggerFactory.getLogger(PrimaryJournal.class);
 
     private PrimaryJournal() {}
 
-    /** Stores what the decision changes; it must have been made on {@code stored}. */
+    /** Stores the decision's changes. The decision must have been made on {@code stored}. */
     static ClusterPrimary store(StateChange change, ClusterPrimary stored, FailoverDecision decision, String actor) {
         for (FailoverEvent event : decision.events()) {
-            record(change, stored.cluster(), decision.record(), event.type(), actor, event.text(), event.evidence());
+            record(change, stored.cluster(), decision.record(), event.type(), actor, event.message(), event.evidence());
         }
         if (decision.events().isEmpty()) {
             record(
@@ -44,105 +44,110 @@ final class PrimaryJournal {
                     decision.record(),
                     EventType.REPLICATION_CHANGED,
                     actor,
-                    "the record of the primary has changed",
+                    "Updated the primary state",
                     Map.of());
         }
         List<FailoverHook> hooks = change.cluster(stored.cluster())
                 .flatMap(cluster -> cluster.settings().failover())
                 .map(FailoverPolicy::hooks)
                 .orElse(List.of());
-        return change.put(stored.with(decision.record()).withHooks(HookPlan.after(stored, hooks, decision)));
+        return change.put(stored.with(decision.record()).withHooks(HookPlanner.dueAfter(stored, hooks, decision)));
     }
 
     /**
-     * Stores that the call of a hook has ended.
+     * Stores the result of a hook call.
      *
-     * @param refuses whether the switchover is not to go on for it
+     * @param abortsSwitchover whether the result aborts the switchover
      */
-    static ClusterPrimary hookEnded(StateChange change, ClusterPrimary stored, HookEnd end, boolean refuses) {
-        HookRun run = end.run();
+    static ClusterPrimary recordHookResult(
+            StateChange change, ClusterPrimary stored, HookResult result, boolean abortsSwitchover) {
+        HookRun run = result.run();
         record(
                 change,
                 stored.cluster(),
                 stored.record(),
-                end.type(),
-                SERVICE,
-                end.told() + (refuses ? "; the switchover is given up for it" : ""),
-                end.evidence());
+                result.eventType(),
+                SERVICE_ACTOR,
+                result.message() + (abortsSwitchover ? "; aborting the switchover" : ""),
+                result.evidence());
         HookRuns hooks = stored.hooks();
-        return change.put(stored.withHooks(refuses ? hooks.refused(run, end.detail()) : hooks.without(run)));
+        return change.put(
+                stored.withHooks(abortsSwitchover ? hooks.rejected(run, result.detail()) : hooks.without(run)));
     }
 
-    /** Journals how the cluster is after a failover. */
-    static void looked(StateChange change, ClusterPrimary stored, Findings found) {
+    /** Journals the consistency findings after a failover. */
+    static void recordConsistencyFindings(StateChange change, ClusterPrimary stored, ConsistencyFindings findings) {
         record(
                 change,
                 stored.cluster(),
                 stored.record(),
-                found.callForALook() ? EventType.CONSISTENCY_CHECK_FAILED : EventType.CONSISTENCY_CHECKED,
-                SERVICE,
-                found.told(),
-                found.evidence());
+                findings.needsAttention() ? EventType.CONSISTENCY_CHECK_FAILED : EventType.CONSISTENCY_CHECKED,
+                SERVICE_ACTOR,
+                findings.describe(),
+                findings.evidence());
     }
 
-    /** Stores what is to be done, which must be something. */
-    static ClusterPrimary store(StateChange change, Keeping keeping) {
-        ClusterPrimary stored = keeping.stored();
+    /** Stores a decision, which must have changes. */
+    static ClusterPrimary store(StateChange change, PrimaryDecision primaryDecision) {
+        ClusterPrimary stored = primaryDecision.stored();
         Optional<ScheduledSwitchover> scheduled = stored.scheduled();
-        if (keeping.begun().isPresent()) {
+        if (primaryDecision.startedSwitchover().isPresent()) {
             return store(
                     change,
                     stored.withScheduled(Optional.empty()),
-                    keeping.decision(),
-                    keeping.begun().get().by());
+                    primaryDecision.decision(),
+                    primaryDecision.startedSwitchover().get().by());
         }
-        if (keeping.dropped().isPresent() && scheduled.isPresent()) {
-            told(
+        if (primaryDecision.scheduleRejection().isPresent() && scheduled.isPresent()) {
+            recordEvent(
                     change,
                     stored,
-                    EventType.FAILOVER_REFUSED,
-                    SERVICE,
-                    "the switchover that " + scheduled.get().by() + " scheduled for "
-                            + scheduled.get().at() + " is not begun: "
-                            + keeping.dropped().get());
+                    EventType.FAILOVER_REJECTED,
+                    SERVICE_ACTOR,
+                    "Skipped the switchover that " + scheduled.get().by() + " scheduled for "
+                            + scheduled.get().at() + ": "
+                            + primaryDecision.scheduleRejection().get());
             stored = stored.withScheduled(Optional.empty());
         }
-        return keeping.decision().changes() ? store(change, stored, keeping.decision(), SERVICE) : change.put(stored);
+        return primaryDecision.decision().hasChanges()
+                ? store(change, stored, primaryDecision.decision(), SERVICE_ACTOR)
+                : change.put(stored);
     }
 
-    /** Journals that what {@code operator} asked for is not done, and why. */
-    static void refused(StateChange change, ClusterPrimary stored, FailoverDecision decision, String operator) {
+    /** Journals that the request of {@code operator} was rejected, and why. */
+    static void recordRejection(StateChange change, ClusterPrimary stored, FailoverDecision decision, String operator) {
         decision.events().stream()
-                .filter(event -> event.type() == EventType.FAILOVER_REFUSED)
+                .filter(event -> event.type() == EventType.FAILOVER_REJECTED)
                 .forEach(event -> record(
                         change,
                         stored.cluster(),
                         stored.record(),
                         event.type(),
                         operator,
-                        event.text(),
+                        event.message(),
                         event.evidence()));
     }
 
-    /** Journals what {@code operator} asked for, and what came of it. */
-    static void told(StateChange change, ClusterPrimary stored, EventType type, String operator, String text) {
+    /** Journals an event on behalf of {@code operator}. */
+    static void recordEvent(StateChange change, ClusterPrimary stored, EventType type, String operator, String text) {
         record(change, stored.cluster(), stored.record(), type, operator, text, Map.of());
     }
 
-    static ClusterPrimary appointed(StateChange change, ClusterPrimary primary, String actor) {
-        PrimaryRecord record = primary.record();
+    static ClusterPrimary recordBootstrap(StateChange change, ClusterPrimary requirePrimary, String actor) {
+        PrimaryRecord record = requirePrimary.record();
         record(
                 change,
-                primary.cluster(),
+                requirePrimary.cluster(),
                 record,
-                EventType.PRIMARY_APPOINTED,
+                EventType.CLUSTER_BOOTSTRAPPED,
                 actor,
-                record.reign().primary() + " is the primary"
-                        + (record.reign().wanted().claimsNothing()
+                "Bootstrapped the cluster with primary " + record.primaryState().primary()
+                        + (record.primaryState().desired().guaranteesNothing()
                                 ? ""
-                                : "; " + record.reign().wanted() + " shall acknowledge writes"),
+                                : " and synchronous standbys "
+                                        + record.primaryState().desired()),
                 Map.of());
-        return change.put(primary);
+        return change.put(requirePrimary);
     }
 
     static void record(
@@ -153,13 +158,13 @@ final class PrimaryJournal {
             String actor,
             String text,
             Map<String, ?> evidence) {
-        Map<String, Object> all = new HashMap<>(evidence);
-        all.put("epoch", record.number().epoch());
-        all.put("phase", record.phase().name());
-        all.put("primary", record.reign().primary().value());
+        Map<String, Object> details = new HashMap<>(evidence);
+        details.put("epoch", record.fencingToken().epoch());
+        details.put("phase", record.phase().name());
+        details.put("primary", record.primaryState().primary().value());
         log.info("{}: {} ({})", cluster, text, type);
         change.record(JournalEntry.of(type, actor, text)
-                .about(cluster, record.reign().primary())
-                .with(all));
+                .about(cluster, record.primaryState().primary())
+                .with(details));
     }
 }

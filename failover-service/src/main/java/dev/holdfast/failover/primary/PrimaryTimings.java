@@ -3,10 +3,10 @@ package dev.holdfast.failover.primary;
 import java.time.Duration;
 
 /**
- * How often and how long the keeping of primaries takes its steps.
+ * The intervals of the primary control loop.
  *
- * @param tickInterval from one look at a cluster to the next, when nothing calls for one before
- * @param leaseTimeToLive how long a replica that died keeps the others from going on with its clusters
- * @param pollInterval from one question to an agent to the next
+ * @param tickInterval maximum time between two reconciliations of a cluster
+ * @param leaseTimeToLive how long the clusters of a failed replica stay unavailable to other replicas
+ * @param pollInterval time between two polls of an agent
  */
 public record PrimaryTimings(Duration tickInterval, Duration leaseTimeToLive, Duration pollInterval) {}

@@ -4,10 +4,10 @@ import dev.holdfast.failover.promotion.FailoverReadiness;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.model.topology.ClusterId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class ReadinessJournal {
             store.change(change -> {
                 change.requireLease(lease);
                 return change.record(
-                        JournalEntry.of(EventType.READINESS_CHANGED, PrimaryJournal.SERVICE, message(readiness))
+                        JournalEntry.of(EventType.READINESS_CHANGED, PrimaryJournal.SERVICE_ACTOR, message(readiness))
                                 .about(cluster)
                                 .with(Map.of(
                                         "status",

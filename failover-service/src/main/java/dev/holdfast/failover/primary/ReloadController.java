@@ -1,13 +1,13 @@
 package dev.holdfast.failover.primary;
 
 import dev.holdfast.api.PrimaryView;
-import dev.holdfast.failover.agent.Addresses;
-import dev.holdfast.failover.agent.AgentSurvey;
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import io.swagger.v3.oas.annotations.Operation;
@@ -23,21 +23,21 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Has servers read their configuration files anew, for those who edit them. */
+/** Reloads the configuration files of PostgreSQL servers after manual edits. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "PostgreSQL")
 class ReloadController {
 
-    /** A server reads its files in milliseconds; its agent gives up before this. */
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    /** A reload takes milliseconds, and the agent's own timeout is shorter than this. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ClusterStateStore store;
-    private final AgentSurvey survey;
+    private final ClusterAgentClient agents;
 
-    ReloadController(ClusterStateStore store, AgentSurvey survey) {
+    ReloadController(ClusterStateStore store, ClusterAgentClient agents) {
         this.store = store;
-        this.survey = survey;
+        this.agents = agents;
     }
 
     @PostMapping("/reload")
@@ -45,36 +45,44 @@ class ReloadController {
             Reloads PostgreSQL on every node and reports rejected settings and those that require a restart.""")
     ResponseEntity<ReloadView> reload(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        Function<StateChange, Addresses> told = change -> {
-            Addresses addresses = Addresses.of(FailoverDesk.servers(change, id).nodes());
-            ClusterPrimary primary = FailoverDesk.primary(change, id);
-            write.preconditions().require("the primary of " + id, Optional.of(PrimaryView.version(change.pauseEverywhere(), primary)));
-            PrimaryJournal.told(
+        Function<StateChange, NodeAddresses> recordReload = change -> {
+            NodeAddresses addresses = NodeAddresses.of(
+                    FailoverCommands.requirePostgresCluster(change, id).nodes());
+            ClusterPrimary requirePrimary = FailoverCommands.requirePrimary(change, id);
+            write.preconditions()
+                    .require(
+                            "the primary of " + id,
+                            Optional.of(PrimaryView.version(change.globalPause(), requirePrimary)));
+            PrimaryJournal.recordEvent(
                     change,
-                    primary,
-                    EventType.FILES_RELOADED,
+                    requirePrimary,
+                    EventType.CONFIGURATION_RELOADED,
                     caller,
-                    caller + " has every server read its configuration files anew");
+                    caller + " requested a configuration reload on all servers");
             return addresses;
         };
         if (write.dryRun()) {
             return ResponseEntity.ok()
                     .header(WriteRequest.DRY_RUN_HEADER, "true")
-                    .body(view(id, store.rehearse(told), new AgentSurvey.Reloaded(Map.of(), Map.of())));
+                    .body(toView(
+                            id,
+                            store.dryRun(recordReload),
+                            new ClusterAgentClient.ReloadResponses(Map.of(), Map.of())));
         }
-        Addresses addresses = store.change(told);
-        return ResponseEntity.ok(view(id, addresses, survey.reload(id, addresses, LIMIT)));
+        NodeAddresses addresses = store.change(recordReload);
+        return ResponseEntity.ok(toView(id, addresses, agents.reload(id, addresses, TIMEOUT)));
     }
 
-    private static ReloadView view(ClusterId cluster, Addresses addresses, AgentSurvey.Reloaded reloaded) {
+    private static ReloadView toView(
+            ClusterId cluster, NodeAddresses addresses, ClusterAgentClient.ReloadResponses reloadResponses) {
         return new ReloadView(
                 cluster,
                 addresses.agents().keySet().stream()
                         .sorted()
-                        .map(node -> new ReloadView.OfNode(
+                        .map(node -> new ReloadView.NodeReloadResult(
                                 node,
-                                Optional.ofNullable(reloaded.servers().get(node)),
-                                Optional.ofNullable(reloaded.silent().get(node))))
+                                Optional.ofNullable(reloadResponses.servers().get(node)),
+                                Optional.ofNullable(reloadResponses.errors().get(node))))
                         .toList());
     }
 }

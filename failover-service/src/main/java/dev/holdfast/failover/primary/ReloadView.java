@@ -1,19 +1,19 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.api.agent.ReloadAnswer;
+import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What the servers of a PostgreSQL cluster made of their configuration files. */
-public record ReloadView(ClusterId cluster, List<OfNode> nodes) {
+/** The result of a configuration reload on the servers of a PostgreSQL cluster. */
+public record ReloadView(ClusterId cluster, List<NodeReloadResult> nodes) {
 
     /**
-     * A node's server.
+     * The result on one server.
      *
-     * @param result empty when its agent doesn't answer, and for a dry run
-     * @param silent what happened when its agent was asked; empty when it answered
+     * @param result empty if the agent is unreachable, and for a dry run
+     * @param error why the agent could not be called; empty if it responded
      */
-    public record OfNode(NodeId node, Optional<ReloadAnswer> result, Optional<String> silent) {}
+    public record NodeReloadResult(NodeId node, Optional<ReloadResponse> result, Optional<String> error) {}
 }

@@ -5,21 +5,21 @@ import dev.holdfast.model.topology.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How far standbys are behind. */
+/** Computes the replication lag of standbys. */
 final class ReplicationLag {
 
     private ReplicationLag() {}
 
     /**
-     * Bytes of the log that each node has not yet on disk and the primary has; nothing when that isn't known of the primary.
+     * Returns the bytes of the primary's WAL that each standby has not flushed; empty if the primary's LSN is unknown.
      *
-     * @param flushed up to where each has it, of those that have told
+     * @param flushed the flush LSN of each node that has reported one
      */
-    static Map<NodeId, Long> of(Map<NodeId, Lsn> flushed, NodeId primary) {
+    static Map<NodeId, Long> bytesByStandby(Map<NodeId, Lsn> flushed, NodeId primary) {
         Map<NodeId, Long> lags = new HashMap<>();
-        Lsn end = flushed.get(primary);
-        if (end != null) {
-            flushed.forEach((node, own) -> lags.put(node, Math.max(0, end.bytesAheadOf(own))));
+        Lsn primaryLsn = flushed.get(primary);
+        if (primaryLsn != null) {
+            flushed.forEach((node, lsn) -> lags.put(node, Math.max(0, primaryLsn.bytesAheadOf(lsn))));
             lags.remove(primary);
         }
         return lags;

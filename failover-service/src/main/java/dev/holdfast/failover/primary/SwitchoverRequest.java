@@ -11,18 +11,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What may be said about a switchover.
+ * The options of a switchover.
  *
- * @param target who shall become primary; default: the best standby
- * @param at when it is to begin, at most 30 days from now; default: at once
- * @param reason for the journal
- * @param epoch the request is refused in another epoch than this; default: the present one
+ * @param target the node to promote; default: the best standby
+ * @param at the start time, at most 30 days ahead; default: immediately
+ * @param reason recorded in the journal
+ * @param epoch the request is rejected in any other epoch; default: the current epoch
  */
 public record SwitchoverRequest(
         Optional<NodeId> target,
         Optional<Instant> at,
         Optional<
-                        @Size(max = FailoverRequest.MAX_REASON)
+                        @Size(max = FailoverRequest.MAX_REASON_LENGTH)
                         @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
                 reason,
         Optional<@Min(1) Long> epoch) {
@@ -30,7 +30,7 @@ public record SwitchoverRequest(
     static final SwitchoverRequest EMPTY =
             new SwitchoverRequest(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields arrive as null.
     public SwitchoverRequest {
         target = requireNonNullElse(target, Optional.empty());
         at = requireNonNullElse(at, Optional.empty());

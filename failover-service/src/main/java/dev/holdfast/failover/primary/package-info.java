@@ -1,4 +1,4 @@
-/** Keeps the primaries of clusters: watches, decides, stores and has it done. */
+/** Reconciles the primaries of clusters: observes the nodes, decides, stores the decision and sends commands. */
 @NullMarked
 package dev.holdfast.failover.primary;
 

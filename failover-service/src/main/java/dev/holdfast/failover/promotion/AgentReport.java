@@ -1,13 +1,13 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.model.replication.Exposure;
+import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.NodeConditions;
 import dev.holdfast.model.replication.NodeParameters;
-import dev.holdfast.model.replication.OrderNumber;
-import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.Promotable;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -15,83 +15,87 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The newest report of a node's agent.
+ * The latest report of a node's agent.
  *
- * @param accepted the highest order number that the agent has persisted; it refuses lower ones
- * @param promotable how far a standby is on the way to becoming the primary
- * @param upstream from whom a standby receives now
- * @param sender what a primary says of its standbys; empty for others
- * @param exposure what others may lack of its writes, and how much of its lease was left when it reported
+ * @param acceptedToken the highest fencing token that the agent has persisted; it rejects lower ones
+ * @param promotable the standby's progress toward promotion
+ * @param upstream the node from which a standby currently streams
+ * @param sender a primary's view of its standbys; empty for other nodes
+ * @param exposure the writes that other nodes may lack, and the lease time remaining at the time of the report
  */
 public record AgentReport(
         NodeId node,
-        OrderNumber accepted,
+        FencingToken acceptedToken,
         Postgres postgres,
         Role role,
         Promotable promotable,
-        LogEnd log,
+        WalEnd wal,
         Optional<NodeId> upstream,
         Optional<Sender> sender,
         Clock clock,
-        Exposure exposure,
-        Upkeep upkeep,
-        Hearing hearing) {
+        DataLossExposure exposure,
+        MaintenanceState maintenance,
+        Freshness freshness) {
 
     /**
-     * Where the node's log ends.
+     * The end of the node's WAL.
      *
-     * @param position for a stopped node: where it stopped, known only when {@code stoppedCleanly}
-     * @param forkedAt where the position's timeline began
-     * @param replayed up to where a standby has applied it; empty of others, and when it isn't known
+     * @param position for a stopped node, its final position, which is known only if {@code stoppedCleanly}
+     * @param forkedAt the LSN at which the position's timeline began
+     * @param replayed a standby's replay LSN; empty for other nodes, or if unknown
      */
-    public record LogEnd(boolean stoppedCleanly, Position position, Lsn forkedAt, Optional<Lsn> replayed) {}
+    public record WalEnd(boolean stoppedCleanly, WalPosition position, Lsn forkedAt, Optional<Lsn> replayed) {}
 
     /**
-     * What has been done to the server.
+     * The maintenance that has been performed on the server.
      *
-     * @param clonedBy the order that made the present data directory, empty for an original one
-     * @param restartedFor the id of the last restart that was ordered, once a server runs that was started since
-     * @param parameters which of the declared parameters the server has
-     * @param slots for standbys, by name, that agents have made on it
+     * @param clonedBy the token of the command that cloned the current data directory; empty for an original one
+     * @param lastRestartId the ID of the last requested restart, once a server started after that request is running
+     * @param parameters the status of the declared parameters on the server
+     * @param slots the names of the standby replication slots that agents have created on the server
      */
-    public record Upkeep(
-            Optional<OrderNumber> clonedBy,
-            Optional<String> restartedFor,
+    public record MaintenanceState(
+            Optional<FencingToken> clonedBy,
+            Optional<String> lastRestartId,
             Optional<NodeParameters> parameters,
             Set<String> slots) {
 
-        public static final Upkeep NONE = new Upkeep(Optional.empty(), Optional.empty(), Optional.empty(), Set.of());
+        public static final MaintenanceState NONE =
+                new MaintenanceState(Optional.empty(), Optional.empty(), Optional.empty(), Set.of());
 
-        public Upkeep {
+        public MaintenanceState {
             slots = Set.copyOf(slots);
         }
     }
 
     /**
-     * How the report was got.
+     * How current the report is.
      *
-     * @param age since it was asked for
-     * @param overdue whether the agent owes the next one: it was asked in vain, or longer ago than one that lives takes
+     * @param age time since the report was requested
+     * @param overdue whether the next report is overdue, because polls failed or took longer than a live agent needs
      */
-    public record Hearing(Duration age, boolean overdue) {
+    public record Freshness(Duration age, boolean overdue) {
 
         /**
-         * How long an agent's answer takes that isn't held back, at most: up to 200 ms on the way there and back, a look at the
-         * server, and a node that stands still for 400 ms. A node that is gone refuses connections, which is known sooner.
+         * The maximum response time of an agent, excluding long polling: up to 200 ms for the round trip, one server
+         * query, and a 400 ms pause of the node. A node that is gone refuses connections, which is detected sooner.
          */
-        public static final Duration ANSWER_TAKES = Duration.ofMillis(700);
+        public static final Duration MAX_RESPONSE_TIME = Duration.ofMillis(700);
     }
 
     public enum Postgres {
         /** There is no data directory. */
         ABSENT,
         STOPPED,
-        /** It hasn't come up yet, or is stopping. */
+        /** The server is starting or stopping. */
         STARTING,
-        /** It has come up, and where its log ends isn't known: it is silent, or has log to apply first. That proves nothing. */
+        /**
+         * The server is up, but its WAL position is unknown because it does not respond or must replay WAL first. This
+         * state proves nothing.
+         */
         UP,
         RUNNING,
-        /** Stopped by order, and stays so. */
+        /** The server was stopped by a command and stays stopped. */
         FENCED,
         CRASHED
     }
@@ -102,40 +106,51 @@ public record AgentReport(
     }
 
     /**
-     * What a primary knows of its synchronous replication.
+     * A primary's view of its synchronous replication.
      *
-     * @param inForce the settings that every WAL sender has taken up; the older ones are in force nowhere any more
-     * @param since the end of the log when they came into force
-     * @param flushed up to where each connected standby has flushed
+     * @param effective the settings that every WAL sender has applied; older settings are no longer in effect anywhere
+     * @param since the end of the WAL when the settings took effect
+     * @param flushed the flush LSN of each connected standby
      */
-    public record Sender(Synchronous inForce, Lsn since, Map<NodeId, Lsn> flushed) {
+    public record Sender(SyncQuorum effective, Lsn since, Map<NodeId, Lsn> flushed) {
         public Sender {
             flushed = Map.copyOf(flushed);
         }
     }
 
-    /** The agent's own monotonic clock when it reported. Another instance has another clock. */
+    /** The agent's monotonic clock at the time of the report. Readings of different instances are not comparable. */
     public record Clock(String instance, Duration reading) {}
 
-    /** The same report, got in another way. */
-    public AgentReport with(Hearing other) {
+    /** Returns this report with a different freshness. */
+    public AgentReport with(Freshness other) {
         return new AgentReport(
-                node, accepted, postgres, role, promotable, log, upstream, sender, clock, exposure, upkeep, other);
+                node,
+                acceptedToken,
+                postgres,
+                role,
+                promotable,
+                wal,
+                upstream,
+                sender,
+                clock,
+                exposure,
+                maintenance,
+                other);
     }
 
-    public Position position() {
-        return log.position();
+    public WalPosition position() {
+        return wal.position();
     }
 
     public Duration age() {
-        return hearing.age();
+        return freshness.age();
     }
 
     NodeConditions conditions() {
         return exposure.conditions();
     }
 
-    boolean detached() {
+    boolean isDetached() {
         return promotable == Promotable.DETACHED;
     }
 
@@ -147,21 +162,21 @@ public record AgentReport(
         return postgres == Postgres.RUNNING && role == Role.STANDBY;
     }
 
-    /** Whether its server runs as the primary only under a lease, and that survives a restart of the agent. */
-    boolean isLeased() {
-        return exposure.lease().isPresent();
+    /** Returns whether the server may run as the primary only under a lease. This survives an agent restart. */
+    boolean hasLease() {
+        return exposure.leaseRemaining().isPresent();
     }
 
-    /** Up to where the log is known to go as far as this node has heard; empty when it knows nothing of it. */
-    Optional<Lsn> knownEnd() {
+    /** Returns the highest WAL LSN that this node has flushed or knows of; empty if it knows none. */
+    Optional<Lsn> lastKnownLsn() {
         Optional<Lsn> own = Optional.of(position().flushed()).filter(end -> !end.equals(Lsn.ZERO));
-        Optional<Lsn> heard = exposure.knownEnd();
-        return heard.isPresent() && own.isPresent()
-                ? Optional.of(own.get().isBefore(heard.get()) ? heard.get() : own.get())
-                : heard.or(() -> own);
+        Optional<Lsn> reported = exposure.lastKnownLsn();
+        return reported.isPresent() && own.isPresent()
+                ? Optional.of(own.get().isBefore(reported.get()) ? reported.get() : own.get())
+                : reported.or(() -> own);
     }
 
-    /** One that is fenced is started for it. */
+    /** Returns whether the node can be detached. A fenced standby is started for that purpose. */
     boolean canBeDetached() {
         return role == Role.STANDBY && (postgres == Postgres.RUNNING || postgres == Postgres.FENCED);
     }

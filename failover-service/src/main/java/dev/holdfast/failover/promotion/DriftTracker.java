@@ -3,8 +3,8 @@ package dev.holdfast.failover.promotion;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.Drift;
 import dev.holdfast.model.replication.DriftStatus;
-import dev.holdfast.model.replication.Position;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,23 +15,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Journals the drift that agents report, and tracks whether it undermines the claim that the synchronous quorum holds
- * every acknowledged write. A risk outlasts its cause until the quorum has flushed the WAL written in the meantime.
+ * Journals the drift that agents report, and tracks whether it undermines the guarantee that the synchronous quorum
+ * holds every acknowledged write. A risk outlasts its cause until the quorum has flushed the WAL written in the
+ * meantime.
  */
-record DriftTracker(Situation situation) {
+record DriftTracker(FailoverConditions failoverConditions) {
 
     /** Bounds the stored record. The journal has all of them. */
     private static final int MAX_RISKS = 10;
 
     /** Returns the next status, and adds an event for each change that an operator should know about. */
     DriftStatus next(List<FailoverEvent> events) {
-        DriftStatus stored = situation.record().drift();
+        DriftStatus stored = failoverConditions.record().drift();
         Map<NodeId, Instant> journaled = new HashMap<>();
         List<String> causes = new ArrayList<>();
-        for (Member member : situation.snapshot().members()) {
+        for (Member member : failoverConditions.snapshot().members()) {
             NodeId node = member.id();
-            List<Drift> reported = situation
-                    .newest(node)
+            List<Drift> reported = failoverConditions
+                    .latestReport(node)
                     .map(report -> report.exposure().drift())
                     .orElse(List.of());
             Optional<Instant> last = Optional.ofNullable(stored.journaled().get(node));
@@ -39,11 +40,12 @@ record DriftTracker(Situation situation) {
             added.forEach(drift -> events.add(detected(node, drift)));
             (added.isEmpty() ? last : Optional.of(added.getLast().detectedAt()))
                     .ifPresent(at -> journaled.put(node, at));
-            if (node.equals(situation.primary())) {
+            if (node.equals(failoverConditions.primary())) {
                 reported.stream()
                         .filter(drift -> drift.weakensDurability() && (drift.ongoing() || added.contains(drift)))
                         .forEach(drift -> causes.add(describe(node, drift)));
-            } else if (situation.reign().claimed().standbys().contains(node) && situation.follows(node)) {
+            } else if (failoverConditions.primaryState().guaranteed().standbys().contains(node)
+                    && failoverConditions.isFollowingPrimary(node)) {
                 reported.stream()
                         .filter(drift -> drift.weakensDurability() && drift.ongoing())
                         .forEach(drift -> causes.add(describe(node, drift)));
@@ -64,15 +66,16 @@ record DriftTracker(Situation situation) {
 
     /** Returns the stored status, with a further risk if the detached standbys lack WAL that they had confirmed. */
     DriftStatus atPromotion() {
-        DriftStatus stored = situation.record().drift();
-        return new RollbackCheck(situation)
+        DriftStatus stored = failoverConditions.record().drift();
+        return new RollbackCheck(failoverConditions)
                 .missingOnStandbys()
                 .map(cause -> withCauses(stored.journaled(), List.of(cause)))
                 .orElse(stored);
     }
 
     private DriftStatus withCauses(Map<NodeId, Instant> journaled, List<String> causes) {
-        List<String> risks = Stream.concat(situation.record().drift().durabilityRisks().stream(), causes.stream())
+        List<String> risks = Stream.concat(
+                        failoverConditions.record().drift().durabilityRisks().stream(), causes.stream())
                 .distinct()
                 .limit(MAX_RISKS)
                 .toList();
@@ -81,14 +84,14 @@ record DriftTracker(Situation situation) {
 
     private DriftStatus afterCausesEnded(DriftStatus status, List<FailoverEvent> events) {
         // A primary reports its senders only while its synchronous settings are in effect.
-        Optional<AgentReport> primary = situation
-                .freshOfEpoch(situation.primary())
+        Optional<AgentReport> primary = failoverConditions
+                .freshReportInEpoch(failoverConditions.primary())
                 .filter(report -> report.isPrimary() && report.sender().isPresent());
         if (status.durabilityRisks().isEmpty() || primary.isEmpty()) {
             return status;
         }
-        Position current = primary.get().position();
-        Position end = status.risksEndAt()
+        WalPosition current = primary.get().position();
+        WalPosition end = status.risksEndAt()
                 .filter(position -> position.timeline() == current.timeline())
                 .orElse(current);
         if (!quorumHasFlushed(end)) {
@@ -102,16 +105,16 @@ record DriftTracker(Situation situation) {
     }
 
     /** Uses the standbys' own reports, because the primary cannot tell a standby from another server with its name. */
-    private boolean quorumHasFlushed(Position end) {
-        Synchronous claimed = situation.reign().claimed();
-        return claimed.standbys().stream()
-                        .filter(situation::follows)
-                        .flatMap(node -> situation.fresh(node).stream())
+    private boolean quorumHasFlushed(WalPosition end) {
+        SyncQuorum guaranteed = failoverConditions.primaryState().guaranteed();
+        return guaranteed.standbys().stream()
+                        .filter(failoverConditions::isFollowingPrimary)
+                        .flatMap(node -> failoverConditions.freshReport(node).stream())
                         .map(AgentReport::position)
                         .filter(position -> position.timeline() == end.timeline()
                                 && !position.flushed().isBefore(end.flushed()))
                         .count()
-                >= claimed.required();
+                >= guaranteed.required();
     }
 
     private static FailoverEvent detected(NodeId node, Drift drift) {

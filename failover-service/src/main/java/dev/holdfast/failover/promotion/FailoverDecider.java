@@ -3,11 +3,11 @@ package dev.holdfast.failover.promotion;
 import dev.holdfast.failover.promotion.AgentReport.Role;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.OpenLoss;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.replication.Reign;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,312 +20,358 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Decides what happens to a cluster's primary: follows the {@link FailoverEdges} as far as the facts carry, fits the
- * replication settings, and tells which orders belong to the outcome.
+ * Decides what happens to a cluster's primary. It applies the {@link FailoverTransitions} until no guard holds, adjusts the
+ * replication settings, and derives the commands for the resulting state.
  *
- * <p>Whoever carries a decision out stores its record by compare-and-set first, and gives the orders only when that
- * succeeded. Any controller may decide again on what is stored: orders repeat, and do no harm.
+ * <p>The caller must store the record by compare-and-set first, and send the commands only if that succeeds. Any
+ * controller may decide again on the stored record, because commands are idempotent.
  */
 public final class FailoverDecider {
 
-    /** Each phase is passed once at most with the same facts; more would be a circle in the table. */
-    private static final int MOST_EDGES = 12;
+    /** One decision enters each phase at most once. More transitions indicate a cycle in the table. */
+    private static final int MAX_TRANSITIONS = 12;
 
-    private final Rules rules;
+    private final FailoverSafetyRules rules;
 
     public FailoverDecider() {
-        this(Rules.SOUND);
+        this(FailoverSafetyRules.DEFAULT);
     }
 
-    /** Only for tests that break a rule. */
-    public FailoverDecider(Rules rules) {
+    /** For tests that deliberately break a safety rule. */
+    public FailoverDecider(FailoverSafetyRules rules) {
         this.rules = rules;
     }
 
     public FailoverDecision decide(FailoverSnapshot snapshot) {
         PrimaryRecord before = snapshot.record();
-        Situation situation = new Situation(snapshot, rules);
+        FailoverConditions failoverConditions = new FailoverConditions(snapshot, rules);
         List<FailoverEvent> events = new ArrayList<>();
-        List<FailoverEdge> taken = new ArrayList<>();
-        Optional<Refusal> refused =
-                snapshot.request().flatMap(request -> Requests.refusal(new Situation(snapshot, rules), request));
-        refused.ifPresent(refusal ->
-                events.add(new FailoverEvent(EventType.FAILOVER_REFUSED, refusal.toString(), evidence(snapshot))));
-        if (refused.isPresent()) {
-            situation = situation.withoutRequest();
+        List<FailoverTransition> transitions = new ArrayList<>();
+        Optional<Rejection> rejected = snapshot.request()
+                .flatMap(request ->
+                        OperatorRequestValidator.rejection(new FailoverConditions(snapshot, rules), request));
+        rejected.ifPresent(rejection ->
+                events.add(new FailoverEvent(EventType.FAILOVER_REJECTED, rejection.toString(), evidence(snapshot))));
+        if (rejected.isPresent()) {
+            failoverConditions = failoverConditions.withoutRequest();
         }
-        if (situation.snapshot().request().orElse(null) instanceof OperatorRequest.AcknowledgeFlapping acknowledged) {
+        if (failoverConditions.snapshot().request().orElse(null)
+                instanceof OperatorRequest.AcknowledgeFlapping acknowledged) {
             events.add(new FailoverEvent(
                     EventType.FAILOVERS_ACKNOWLEDGED,
-                    acknowledged.operator() + " has looked into the failovers",
+                    acknowledged.operator() + " acknowledged the recent failovers",
                     evidence(snapshot)));
-            situation = situation.with(situation.record().withFailovers(List.of()));
+            failoverConditions =
+                    failoverConditions.with(failoverConditions.record().withFailovers(List.of()));
         }
-        if (situation.snapshot().request().orElse(null) instanceof OperatorRequest.Degrade degrade
-                && new ReplicationSettings(situation).lacksStandbys()) {
-            events.add(degraded(situation, degrade.operator() + " requested it: " + degrade.reason()));
-            situation = situation
-                    .with(situation.record().with(new ReplicationSettings(situation).degraded()))
+        if (failoverConditions.snapshot().request().orElse(null) instanceof OperatorRequest.Degrade degrade
+                && new SyncQuorumPlanner(failoverConditions).lacksStandbys()) {
+            events.add(degradedEvent(failoverConditions, degrade.operator() + " requested it: " + degrade.reason()));
+            failoverConditions = failoverConditions
+                    .with(failoverConditions.record().with(new SyncQuorumPlanner(failoverConditions).degraded()))
                     .withoutRequest();
         }
-        situation = NodeServicing.asked(situation, events);
-        for (Optional<FailoverEdge> edge = edge(situation); edge.isPresent(); edge = edge(situation)) {
-            Situation left = situation;
-            situation = moved(left, edge.get());
-            taken.add(edge.get());
-            events.add(event(left, situation, edge.get()));
-            if (taken.size() > MOST_EDGES) {
-                throw new IllegalStateException("the edges lead in a circle: " + taken);
+        failoverConditions = NodeMaintenancePlanner.applyRequest(failoverConditions, events);
+        for (Optional<FailoverTransition> transition = nextTransition(failoverConditions);
+                transition.isPresent();
+                transition = nextTransition(failoverConditions)) {
+            FailoverConditions previous = failoverConditions;
+            failoverConditions = applyTransition(previous, transition.get());
+            transitions.add(transition.get());
+            events.add(transitionEvent(previous, failoverConditions, transition.get()));
+            if (transitions.size() > MAX_TRANSITIONS) {
+                throw new IllegalStateException("The failover transitions form a cycle: " + transitions);
             }
         }
-        Optional<Refusal> inaction = inaction(situation);
-        situation = kept(situation, before, events);
-        if (!situation.record().equals(before)) {
-            OrderNumber number = situation.record().number();
-            situation = situation.with(situation
+        Optional<Rejection> blockedReason = blockedReason(failoverConditions);
+        failoverConditions = updateWithinPhase(failoverConditions, before, events);
+        if (!failoverConditions.record().equals(before)) {
+            FencingToken token = failoverConditions.record().fencingToken();
+            failoverConditions = failoverConditions.with(failoverConditions
                     .record()
-                    .at(new OrderNumber(number.epoch(), before.number().step() + 1)));
+                    .withFencingToken(new FencingToken(
+                            token.epoch(), before.fencingToken().step() + 1)));
         }
         return new FailoverDecision(
-                before, situation.record(), new FailoverOrders(situation).orders(), events, taken, inaction, refused);
+                before,
+                failoverConditions.record(),
+                new NodeCommandPlanner(failoverConditions).commands(),
+                events,
+                transitions,
+                blockedReason,
+                rejected);
     }
 
-    /** Why no failover would begin by itself if the primary were found lost now; empty when one would. */
-    public Optional<Refusal> refusalToBegin(FailoverSnapshot snapshot) {
-        return new Situation(snapshot.withoutPrimary(), rules).refusalToBegin();
+    /** Returns why no automatic failover would start if the primary failed now; empty if one would. */
+    public Optional<Rejection> automaticFailoverRejection(FailoverSnapshot snapshot) {
+        return new FailoverConditions(snapshot.withFailedPrimary(), rules).automaticFailoverRejection();
     }
 
     /** Returns whether an automatic failover would succeed if the primary failed now, and what could be lost. */
     public FailoverReadiness readiness(FailoverSnapshot snapshot) {
-        return new ReadinessAssessment(new Situation(snapshot, rules)).result();
+        return new ReadinessAssessment(new FailoverConditions(snapshot, rules)).result();
     }
 
-    /** Returns what the caller of the snapshot's request should know although it is accepted. */
+    /** Returns warnings for the caller of an accepted request. */
     public List<String> warnings(FailoverSnapshot snapshot) {
-        Situation situation = new Situation(snapshot, rules);
+        FailoverConditions failoverConditions = new FailoverConditions(snapshot, rules);
         OperatorRequest request = snapshot.request().orElse(null);
         if (request instanceof OperatorRequest.Switchover || request instanceof OperatorRequest.Failover) {
-            return new ReadinessAssessment(situation)
-                    .lostSlots(request.wanted())
+            return new ReadinessAssessment(failoverConditions)
+                    .lostSlots(request.promotionTarget())
                     .map(FailoverReadiness.Condition::reason)
                     .toList();
         }
-        return request instanceof OperatorRequest.Degrade && !new ReplicationSettings(situation).lacksStandbys()
+        return request instanceof OperatorRequest.Degrade && !new SyncQuorumPlanner(failoverConditions).lacksStandbys()
                 ? List.of("Nothing was changed, because commits are not waiting for a standby")
                 : List.of();
     }
 
-    private static FailoverEvent degraded(Situation situation, String cause) {
+    private static FailoverEvent degradedEvent(FailoverConditions failoverConditions, String cause) {
         return new FailoverEvent(
                 EventType.DURABILITY_DEGRADED,
-                situation.primary() + " acknowledges commits without a standby until one has caught up, because "
-                        + cause,
-                evidence(situation.snapshot()));
+                failoverConditions.primary()
+                        + " acknowledges commits without a standby until one has caught up, because " + cause,
+                evidence(failoverConditions.snapshot()));
     }
 
-    private static Optional<FailoverEdge> edge(Situation situation) {
-        return FailoverEdges.TABLE.edges().stream()
-                .filter(edge -> edge.from() == situation.record().phase())
-                .filter(edge -> edge.guard().holds(situation))
+    private static Optional<FailoverTransition> nextTransition(FailoverConditions failoverConditions) {
+        return FailoverTransitions.TABLE.transitions().stream()
+                .filter(transition ->
+                        transition.from() == failoverConditions.record().phase())
+                .filter(transition -> transition.guard().isSatisfied(failoverConditions))
                 .findFirst();
     }
 
-    /** A request is used up by the edge that it brings about. */
-    private static Situation moved(Situation situation, FailoverEdge edge) {
-        Optional<Refusal> reason =
-                edge.to() == FailoverPhase.BLOCKED ? Optional.of(reason(situation)) : Optional.empty();
-        PrimaryRecord next =
-                edge.work().done(situation).in(edge.to(), situation.snapshot().now(), reason);
-        return situation.with(next).withoutRequest();
+    /** Applies a transition, which consumes the operator request. */
+    private static FailoverConditions applyTransition(
+            FailoverConditions failoverConditions, FailoverTransition transition) {
+        Optional<Rejection> reason = transition.to() == FailoverPhase.BLOCKED
+                ? Optional.of(blockingRejection(failoverConditions))
+                : Optional.empty();
+        PrimaryRecord next = transition
+                .action()
+                .apply(failoverConditions)
+                .transitionTo(transition.to(), failoverConditions.snapshot().now(), reason);
+        return failoverConditions.with(next).withoutRequest();
     }
 
-    private static Refusal reason(Situation situation) {
-        return situation.refusalToRely().orElseGet(() -> reasonOfPhase(situation));
+    private static Rejection blockingRejection(FailoverConditions failoverConditions) {
+        return failoverConditions.staleRecordRejection().orElseGet(() -> phaseRejection(failoverConditions));
     }
 
-    private static Refusal reasonOfPhase(Situation situation) {
-        return switch (situation.record().phase()) {
+    private static Rejection phaseRejection(FailoverConditions failoverConditions) {
+        return switch (failoverConditions.record().phase()) {
             case VERIFYING ->
-                new Refusal(
-                        Refusal.Code.VERIFICATION_FAILED,
-                        situation
+                new Rejection(
+                        Rejection.Code.VERIFICATION_FAILED,
+                        failoverConditions
                                 .snapshot()
                                 .verification()
-                                .map(FailoverSnapshot.Verification::detail)
-                                .orElse("no row could be written through " + situation.primary()));
-            case FENCING -> new Candidates(situation).refusal().orElseThrow();
+                                .map(FailoverSnapshot.WriteVerification::detail)
+                                .orElse("the test write on " + failoverConditions.primary() + " did not succeed"));
+            case FENCING ->
+                new CandidateSelector(failoverConditions).rejection().orElseThrow();
             case STEADY, SUSPECTED, PROMOTING, REPOINTING, RECOVERING, BLOCKED ->
-                situation.refusalToBegin().orElseThrow();
+                failoverConditions.automaticFailoverRejection().orElseThrow();
         };
     }
 
-    /** Why the primary isn't replaced although something is wrong with it. */
-    private static Optional<Refusal> inaction(Situation situation) {
-        return switch (situation.record().phase()) {
-            case FENCING -> new Candidates(situation).refusal();
-            case BLOCKED -> situation.record().blocked();
-            case SUSPECTED -> situation.refusalToBegin();
-            case REPOINTING -> waiting(situation);
+    /** Returns why the primary is not being replaced despite a problem. */
+    private static Optional<Rejection> blockedReason(FailoverConditions failoverConditions) {
+        return switch (failoverConditions.record().phase()) {
+            case FENCING -> new CandidateSelector(failoverConditions).rejection();
+            case BLOCKED -> failoverConditions.record().blocked();
+            case SUSPECTED -> failoverConditions.automaticFailoverRejection();
+            case REPOINTING -> blockedWritesRejection(failoverConditions);
             case STEADY, PROMOTING, VERIFYING, RECOVERING -> Optional.empty();
         };
     }
 
-    /** Writes wait for as long as too few standbys follow: that is what quorum durability means, and an operator should know. */
-    private static Optional<Refusal> waiting(Situation situation) {
-        return Optional.of(situation)
-                .filter(waits -> waits.hasLasted(waits.policy().timing().promote()))
-                .map(waits -> new Refusal(
-                        Refusal.Code.TOO_FEW_STANDBYS,
-                        "writes wait on " + waits.primary() + " until "
-                                + waits.reign().wanted() + " follow it, or until POST …/failover/degrade"));
+    /**
+     * In quorum durability, commits block while too few standbys follow. That is by design, but operators should be
+     * informed.
+     */
+    private static Optional<Rejection> blockedWritesRejection(FailoverConditions failoverConditions) {
+        return Optional.of(failoverConditions)
+                .filter(current ->
+                        current.hasPhaseLasted(current.policy().timing().promote()))
+                .map(current -> new Rejection(
+                        Rejection.Code.TOO_FEW_STANDBYS,
+                        "commits on " + current.primary() + " are blocked until the quorum "
+                                + current.primaryState().desired()
+                                + " follows it; restore a standby or POST …/failover/degrade"));
     }
 
-    /** What changes without any edge: the reason to be blocked, settings, lease, and doubts that are settled. */
-    private Situation kept(Situation situation, PrimaryRecord before, List<FailoverEvent> events) {
-        PrimaryRecord record = situation.record();
+    /** Applies the changes that need no transition: blocked reason, quorum settings, lease and finished maintenance. */
+    private FailoverConditions updateWithinPhase(
+            FailoverConditions failoverConditions, PrimaryRecord before, List<FailoverEvent> events) {
+        PrimaryRecord record = failoverConditions.record();
         switch (record.phase()) {
             case BLOCKED -> {
-                Optional<Refusal> now = situation.refusalToBegin();
-                boolean other = now.isPresent()
-                        && !situation.isBlockedByItsWrites()
+                Optional<Rejection> now = failoverConditions.automaticFailoverRejection();
+                boolean reasonChanged = now.isPresent()
+                        && !failoverConditions.isBlockedByFailedVerification()
                         && record.blocked()
-                                .map(Refusal::code)
+                                .map(Rejection::code)
                                 .filter(now.get().code()::equals)
                                 .isEmpty();
-                if (other) {
+                if (reasonChanged) {
                     events.add(new FailoverEvent(
-                            EventType.FAILOVER_BLOCKED, now.get().toString(), evidence(situation.snapshot())));
-                    record = record.in(FailoverPhase.BLOCKED, record.since(), now);
+                            EventType.FAILOVER_BLOCKED, now.get().toString(), evidence(failoverConditions.snapshot())));
+                    record = record.transitionTo(FailoverPhase.BLOCKED, record.since(), now);
                 }
             }
             case STEADY, REPOINTING, VERIFYING, RECOVERING -> {
-                Reign settings = new ReplicationSettings(situation).next();
-                if (settings.wanted().claimsNothing()
-                        && !record.reign().wanted().claimsNothing()
-                        && !situation.isDeclaredAsync()) {
-                    events.add(degraded(situation, "no standby is connected and onStandbyLoss is DEGRADE"));
+                PrimaryState settings = new SyncQuorumPlanner(failoverConditions).next();
+                if (settings.desired().guaranteesNothing()
+                        && !record.primaryState().desired().guaranteesNothing()
+                        && !failoverConditions.isDeclaredAsync()) {
+                    events.add(
+                            degradedEvent(failoverConditions, "no standby is connected and onStandbyLoss is DEGRADE"));
                 }
-                if (!settings.equals(record.reign())) {
+                if (!settings.equals(record.primaryState())) {
                     events.add(new FailoverEvent(
                             EventType.REPLICATION_CHANGED,
-                            "claimed " + settings.claimed() + ", PostgreSQL is told " + settings.wanted(),
-                            evidence(situation.snapshot())));
+                            "Changed the synchronous quorum: guaranteed " + settings.guaranteed() + ", desired "
+                                    + settings.desired(),
+                            evidence(failoverConditions.snapshot())));
                 }
-                record = NodeServicing.settled(
-                        situation, withoutSettledDoubts(situation, record.with(settings), events), events);
-                record = new ParameterRollout(situation.with(record)).advanced(events);
-                record = Losses.withoutDetermined(situation, leased(situation, record, events), events);
+                record = NodeMaintenancePlanner.completeRestarts(
+                        failoverConditions,
+                        withoutReinitializedNodes(failoverConditions, record.with(settings), events),
+                        events);
+                record = new ParameterRollout(failoverConditions.with(record)).advance(events);
+                record = DataLossTracker.withoutCompletedChecks(
+                        failoverConditions, withUpdatedLease(failoverConditions, record, events), events);
             }
             case FENCING -> {
-                record = NodeServicing.givenUp(situation, withEndOfLeases(situation, before, events), events);
-                record = new CatchUp(situation.with(record)).advanced(events);
+                record = NodeMaintenancePlanner.abortRestarts(
+                        failoverConditions, withLeaseExpiry(failoverConditions, before, events), events);
+                record = new StandbyCatchUp(failoverConditions.with(record)).advance(events);
             }
             case SUSPECTED -> {}
-            case PROMOTING -> record = NodeServicing.givenUp(situation, record, events);
+            case PROMOTING -> record = NodeMaintenancePlanner.abortRestarts(failoverConditions, record, events);
         }
-        if (situation.refusalToRely().isEmpty()) {
-            record = record.with(new DriftTracker(situation.with(record)).next(events));
+        if (failoverConditions.staleRecordRejection().isEmpty()) {
+            record = record.with(new DriftTracker(failoverConditions.with(record)).next(events));
         }
-        return situation.with(withDownSince(situation, record, events));
+        return failoverConditions.with(withDownSince(failoverConditions, record, events));
     }
 
-    /** While another is sought, it doesn't matter any more. */
-    private static PrimaryRecord withDownSince(Situation situation, PrimaryRecord record, List<FailoverEvent> events) {
-        Optional<Instant> since = new Absence(situation).since();
-        boolean isSought = record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING;
-        if (isSought
-                || since.equals(record.reign().downSince())
-                || situation.refusalToRely().isPresent()) {
+    /** Updates the primary's downtime, which is irrelevant while the primary is being replaced. */
+    private static PrimaryRecord withDownSince(
+            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+        Optional<Instant> since = new PrimaryDowntime(failoverConditions).downSince();
+        boolean isBeingReplaced = record.phase() == FailoverPhase.FENCING || record.phase() == FailoverPhase.PROMOTING;
+        if (isBeingReplaced
+                || since.equals(record.primaryState().downSince())
+                || failoverConditions.staleRecordRejection().isPresent()) {
             return record;
         }
         events.add(
                 since.isPresent()
                         ? new FailoverEvent(
                                 EventType.PRIMARY_STOPPED,
-                                "PostgreSQL doesn't run on " + situation.primary() + "; it is started in its place",
-                                evidence(situation.snapshot()))
+                                "PostgreSQL is not running on " + failoverConditions.primary()
+                                        + "; restarting it in place",
+                                evidence(failoverConditions.snapshot()))
                         : new FailoverEvent(
                                 EventType.PRIMARY_RESTARTED,
-                                "PostgreSQL runs on " + situation.primary() + " again",
-                                evidence(situation.snapshot())));
-        return record.with(record.reign().withDownSince(since));
+                                "PostgreSQL is running again on " + failoverConditions.primary(),
+                                evidence(failoverConditions.snapshot())));
+        return record.with(record.primaryState().withDownSince(since));
     }
 
-    private static PrimaryRecord withoutSettledDoubts(
-            Situation situation, PrimaryRecord record, List<FailoverEvent> events) {
-        Set<NodeId> doubtful = new HashSet<>(record.doubtful());
-        doubtful.removeIf(node -> {
-            boolean cloned = situation.follows(node)
-                    && situation
-                            .fresh(node)
-                            .flatMap(report -> report.upkeep().clonedBy())
-                            .filter(number -> NodeServicing.isClonedSince(record, node, number))
+    private static PrimaryRecord withoutReinitializedNodes(
+            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+        Set<NodeId> pendingReinit = new HashSet<>(record.pendingReinit());
+        pendingReinit.removeIf(node -> {
+            boolean cloned = failoverConditions.isFollowingPrimary(node)
+                    && failoverConditions
+                            .freshReport(node)
+                            .flatMap(report -> report.maintenance().clonedBy())
+                            .filter(token -> NodeMaintenancePlanner.isCloneRecentEnough(record, node, token))
                             .isPresent();
             if (cloned) {
                 events.add(new FailoverEvent(
-                        EventType.NODE_CLONED, node + " has been cloned", evidence(situation.snapshot())));
+                        EventType.NODE_CLONED,
+                        "Reinitialized " + node + " from the primary",
+                        evidence(failoverConditions.snapshot())));
             }
             return cloned;
         });
-        return NodeServicing.withoutEndedClones(situation, record.withDoubtful(doubtful));
+        return NodeMaintenancePlanner.withoutFinishedClones(
+                failoverConditions, record.withPendingReinit(pendingReinit));
     }
 
-    private static PrimaryRecord leased(Situation situation, PrimaryRecord record, List<FailoverEvent> events) {
-        Optional<Reign.Lease> lease = Leases.kept(situation.with(record));
-        if (!lease.equals(record.reign().lease())) {
-            String told = lease.map(
-                            next -> record.reign().primary() + (next.taken() ? " takes writes" : " is to take writes")
-                                    + " only under leases of at most " + next.longest())
-                    .orElse(record.reign().primary() + " needs no lease");
-            events.add(new FailoverEvent(EventType.REPLICATION_CHANGED, told, evidence(situation.snapshot())));
+    private static PrimaryRecord withUpdatedLease(
+            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+        Optional<PrimaryState.Lease> lease = PrimaryLeasePolicy.requiredLease(failoverConditions.with(record));
+        if (!lease.equals(record.primaryState().lease())) {
+            String message = lease.map(next -> record.primaryState().primary()
+                            + (next.acquired() ? " accepts writes" : " will accept writes")
+                            + " only under a lease of at most " + next.maxDuration())
+                    .orElse(record.primaryState().primary() + " no longer needs a lease");
+            events.add(
+                    new FailoverEvent(EventType.REPLICATION_CHANGED, message, evidence(failoverConditions.snapshot())));
         }
-        return record.with(record.reign().withLease(lease));
+        return record.with(record.primaryState().withLease(lease));
     }
 
-    /** From the moment on when a new epoch is found in the store, no lease of an older one is granted. */
-    private static PrimaryRecord withEndOfLeases(
-            Situation situation, PrimaryRecord before, List<FailoverEvent> events) {
-        PrimaryRecord record = situation.record();
-        Optional<Instant> end = Leases.end(before, record, situation.snapshot().now());
+    /**
+     * Records the latest lease expiry. Once a new epoch is found in the store, no lease of an older epoch is granted.
+     */
+    private static PrimaryRecord withLeaseExpiry(
+            FailoverConditions failoverConditions, PrimaryRecord before, List<FailoverEvent> events) {
+        PrimaryRecord record = failoverConditions.record();
+        Optional<Instant> end = PrimaryLeasePolicy.latestExpiry(
+                before, record, failoverConditions.snapshot().now());
         if (end.isEmpty()) {
             return record;
         }
-        Reign.Lease lease = record.reign().lease().orElseThrow();
+        PrimaryState.Lease lease = record.primaryState().lease().orElseThrow();
         events.add(new FailoverEvent(
                 EventType.REPLICATION_CHANGED,
-                "the last lease of " + record.reign().primary() + " runs out at " + end.get() + " at the latest",
-                evidence(situation.snapshot())));
-        return record.with(record.reign().withLease(Optional.of(new Reign.Lease(lease.longest(), lease.taken(), end))));
+                "The last lease of " + record.primaryState().primary() + " expires no later than " + end.get(),
+                evidence(failoverConditions.snapshot())));
+        return record.with(record.primaryState()
+                .withLease(Optional.of(new PrimaryState.Lease(lease.maxDuration(), lease.acquired(), end))));
     }
 
-    private static FailoverEvent event(Situation before, Situation after, FailoverEdge edge) {
-        String blocked = after.record().blocked().map(refusal -> "; " + refusal).orElse("");
+    private static FailoverEvent transitionEvent(
+            FailoverConditions before, FailoverConditions after, FailoverTransition transition) {
+        String blocked =
+                after.record().blocked().map(rejection -> "; " + rejection).orElse("");
         Map<String, String> evidence = evidence(after.snapshot());
-        if (edge.work() == FailoverWork.DESIGNATE) {
-            evidence.put("loss", loss(before, after, edge));
+        if (transition.action() == TransitionAction.DESIGNATE) {
+            evidence.put("dataLossSummary", summarizeDataLoss(before, after, transition));
         }
-        if (edge.to() == FailoverPhase.SUSPECTED) {
-            evidence.put("lostSince", new Absence(before).firstSign().toString());
+        if (transition.to() == FailoverPhase.SUSPECTED) {
+            evidence.put("lostSince", new PrimaryDowntime(before).outageStart().toString());
         }
         return new FailoverEvent(
-                edge.event(),
-                edge.from() + " to " + edge.to() + ": " + edge.guard().description() + blocked,
+                transition.eventType(),
+                "Phase changed from " + transition.from() + " to " + transition.to() + " (primary " + after.primary()
+                        + ", epoch " + after.record().fencingToken().epoch() + "): "
+                        + transition.guard().description() + blocked,
                 evidence);
     }
 
-    /** What the promotion may lose, as far as can be known before the former primary is back. */
-    private static String loss(Situation before, Situation after, FailoverEdge edge) {
-        if (after.isByFence()) {
-            return edge.guard() == FailoverGuard.CANDIDATE_PROVEN
-                    ? "what the fenced primary had not handed on, which the service knows"
+    /** Describes what the promotion may lose, as far as that can be known before the former primary returns. */
+    private static String summarizeDataLoss(
+            FailoverConditions before, FailoverConditions after, FailoverTransition transition) {
+        if (after.usesFenceHook()) {
+            return transition.guard() == FailoverGuard.CANDIDATE_PROVEN
+                    ? "any writes that the fenced primary had not replicated (known only to the service)"
                     : "unknown";
         }
-        boolean mayLose = after.record().openLosses().stream()
-                .filter(loss -> !loss.proven())
-                .map(OpenLoss::former)
+        boolean mayLose = after.record().pendingDataLossChecks().stream()
+                .filter(check -> !check.provenLossless())
+                .map(PendingDataLossCheck::formerPrimary)
                 .anyMatch(node -> before.record()
-                        .handover()
-                        .filter(handover -> handover.former().equals(node))
+                        .activeFailover()
+                        .filter(failover -> failover.formerPrimary().equals(node))
                         .isPresent());
         if (!mayLose) {
             return "no acknowledged write";
@@ -334,30 +380,31 @@ public final class FailoverDecider {
         if (!risks.isEmpty()) {
             return "unknown, because durability was weakened: " + String.join("; ", risks);
         }
-        OptionalLong lag = new Candidates(before).lag(after.primary());
+        OptionalLong lag = new CandidateSelector(before).lagBytes(after.primary());
         return lag.isPresent()
-                ? lag.getAsLong() + " bytes of what the former primary was last known to have, and what it wrote since"
+                ? lag.getAsLong() + " bytes of WAL up to the former primary's last known LSN, and any later writes"
                 : "unknown";
     }
 
     static Map<String, String> evidence(FailoverSnapshot snapshot) {
         PrimaryRecord record = snapshot.record();
         Map<String, String> evidence = new TreeMap<>();
-        evidence.put("epoch", Long.toString(record.number().epoch()));
-        evidence.put("primary", record.reign().primary().value());
+        evidence.put("epoch", Long.toString(record.fencingToken().epoch()));
+        evidence.put("primary", record.primaryState().primary().value());
         evidence.put("verdict", snapshot.verdict().name());
-        evidence.put("claimed", record.reign().claimed().toString());
-        record.handover().ifPresent(handover -> {
-            evidence.put("kind", handover.kind().name());
-            evidence.put("operation", handover.kind() + ", " + handover.cause());
-            handover.allowDataLoss().ifPresent(reason -> evidence.put("allowDataLoss", reason));
+        evidence.put("guaranteed", record.primaryState().guaranteed().toString());
+        record.activeFailover().ifPresent(failover -> {
+            evidence.put("kind", failover.kind().name());
+            evidence.put("operation", failover.kind() + ", " + failover.cause());
+            failover.allowDataLoss().ifPresent(reason -> evidence.put("allowDataLoss", reason));
         });
         snapshot.reports()
                 .forEach((node, report) -> evidence.put(
                         "node." + node,
                         report.postgres() + " " + report.role() + " at " + report.position()
-                                + (report.role() == Role.STANDBY && report.detached() ? ", detached" : "") + ", epoch "
-                                + report.accepted().epoch() + ", "
+                                + (report.role() == Role.STANDBY && report.isDetached() ? ", detached" : "")
+                                + ", epoch "
+                                + report.acceptedToken().epoch() + ", "
                                 + report.age().toMillis() + " ms ago"));
         return evidence;
     }

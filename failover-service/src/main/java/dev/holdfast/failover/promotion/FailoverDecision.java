@@ -1,38 +1,38 @@
 package dev.holdfast.failover.promotion;
 
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
+import dev.holdfast.model.replication.Rejection;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What to do about a cluster's primary.
+ * A decision about a cluster's primary.
  *
- * @param before the record decided on
- * @param record as it is to be stored, by compare-and-set on the number of {@code before}, before any order is given
- * @param orders to be given once that is stored; all carry the number of {@code record}
- * @param events journaled with the record, oldest first
- * @param taken the edges that led here, in order
- * @param inaction why the primary is not replaced although there is cause to
- * @param refused why the operator's request is not followed
+ * @param before the record on which the decision was made
+ * @param record the record to store before any command is sent, by compare-and-set on the token of {@code before}
+ * @param commands the commands to send afterward; all carry the fencing token of {@code record}
+ * @param events the events to journal with the record, oldest first
+ * @param transitions the transitions that were applied, in order
+ * @param blockedReason why the primary is not being replaced despite a problem
+ * @param rejection why the operator's request was rejected
  */
 public record FailoverDecision(
         PrimaryRecord before,
         PrimaryRecord record,
-        List<Order> orders,
+        List<NodeCommand> commands,
         List<FailoverEvent> events,
-        List<FailoverEdge> taken,
-        Optional<Refusal> inaction,
-        Optional<Refusal> refused) {
+        List<FailoverTransition> transitions,
+        Optional<Rejection> blockedReason,
+        Optional<Rejection> rejection) {
 
     public FailoverDecision {
-        orders = List.copyOf(orders);
+        commands = List.copyOf(commands);
         events = List.copyOf(events);
-        taken = List.copyOf(taken);
+        transitions = List.copyOf(transitions);
     }
 
-    /** Whether there is something to store. */
-    public boolean changes() {
+    /** Returns whether there is anything to store. */
+    public boolean hasChanges() {
         return !before.equals(record);
     }
 }

@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is journaled with a decision, before its effect: what was decided, why, and on which evidence. */
-public record FailoverEvent(EventType type, String text, Map<String, String> evidence) {
+/** An event that is journaled with a decision before it takes effect: what was decided, why, and on what evidence. */
+public record FailoverEvent(EventType type, String message, Map<String, String> evidence) {
 
     public FailoverEvent {
         evidence = Collections.unmodifiableMap(new TreeMap<>(evidence));

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Every fact that a decision on a cluster's primary rests on.
+ * All inputs of a decision about a cluster's primary.
  *
- * @param now by the store's clock
- * @param members as declared
- * @param reports the newest report of each agent, as far as one was ever got
- * @param verdict what the quorum of observers holds of {@code record.reign().primary()}
- * @param paused nothing begins by itself
- * @param parameters of the servers, as declared
- * @param verification what came of the newest {@code Verify}, if it was of this epoch
+ * @param now the time by the store's clock
+ * @param members the declared nodes
+ * @param reports the latest report of each agent that has ever responded
+ * @param verdict the observer quorum's verdict on the primary in {@code record}
+ * @param paused whether automatic failover is paused
+ * @param parameters the declared PostgreSQL parameters
+ * @param verification the result of the latest {@code Verify} command, if it belongs to this epoch
  * @param failingSince when an UNHEALTHY primary last passed a health check; empty for any other verdict
- * @param looked whether the cluster has been looked through in this epoch, or needs not be
- * @param operation that runs on the cluster, such as a rolling restart
+ * @param consistencyChecked whether the consistency check of this epoch is done or not required
+ * @param operation the operation running on the cluster, such as a rolling restart
  */
 public record FailoverSnapshot(
         Instant now,
@@ -33,11 +33,11 @@ public record FailoverSnapshot(
         Map<NodeId, AgentReport> reports,
         HealthStatus verdict,
         boolean paused,
-        Optional<Verification> verification,
+        Optional<WriteVerification> verification,
         Optional<OperatorRequest> request,
         Map<String, String> parameters,
         Optional<Instant> failingSince,
-        boolean looked,
+        boolean consistencyChecked,
         Optional<Operation> operation) {
 
     public FailoverSnapshot {
@@ -46,7 +46,7 @@ public record FailoverSnapshot(
         parameters = Map.copyOf(parameters);
     }
 
-    /** Of a cluster that declares no parameters, is not to be looked through, and has no operation. */
+    /** Creates a snapshot without parameters, a pending consistency check or a running operation. */
     public FailoverSnapshot(
             Instant now,
             FailoverPolicy policy,
@@ -55,7 +55,7 @@ public record FailoverSnapshot(
             Map<NodeId, AgentReport> reports,
             HealthStatus verdict,
             boolean paused,
-            Optional<Verification> verification,
+            Optional<WriteVerification> verification,
             Optional<OperatorRequest> request) {
         this(
                 now,
@@ -73,18 +73,19 @@ public record FailoverSnapshot(
                 Optional.empty());
     }
 
-    /** Whether a row written through the primary of the epoch was read back. */
-    public record Verification(long epoch, boolean passed, String detail) {}
+    /** The result of writing a test row on the epoch's primary and reading it back. */
+    public record WriteVerification(long epoch, boolean passed, String detail) {}
 
     FailoverSnapshot with(PrimaryRecord next) {
         return with(next, reports, verdict, request);
     }
 
-    /** As it would be if the primary were found lost now. */
-    FailoverSnapshot withoutPrimary() {
+    /** Returns the snapshot as it would be if the primary failed now. */
+    FailoverSnapshot withFailedPrimary() {
         Map<NodeId, AgentReport> others = new HashMap<>(reports);
         others.computeIfPresent(
-                record.reign().primary(), (node, report) -> report.with(new AgentReport.Hearing(report.age(), true)));
+                record.primaryState().primary(),
+                (node, report) -> report.with(new AgentReport.Freshness(report.age(), true)));
         return with(record, others, HealthStatus.UNHEALTHY, request);
     }
 
@@ -93,20 +94,23 @@ public record FailoverSnapshot(
     }
 
     private FailoverSnapshot with(
-            PrimaryRecord next, Map<NodeId, AgentReport> told, HealthStatus held, Optional<OperatorRequest> asked) {
+            PrimaryRecord next,
+            Map<NodeId, AgentReport> newReports,
+            HealthStatus newVerdict,
+            Optional<OperatorRequest> newRequest) {
         return new FailoverSnapshot(
                 now,
                 policy,
                 next,
                 members,
-                told,
-                held,
+                newReports,
+                newVerdict,
                 paused,
                 verification,
-                asked,
+                newRequest,
                 parameters,
                 failingSince,
-                looked,
+                consistencyChecked,
                 operation);
     }
 }

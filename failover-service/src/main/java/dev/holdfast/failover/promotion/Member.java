@@ -4,9 +4,9 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 
 /**
- * A node of the cluster, as declared.
+ * A declared node of the cluster.
  *
- * @param priority the higher, the rather it is promoted
- * @param nofailover it is never promoted
+ * @param priority nodes with a higher priority are preferred for promotion
+ * @param nofailover whether the node must never be promoted
  */
 public record Member(NodeId id, RegionId region, int priority, boolean nofailover) {}

@@ -5,64 +5,64 @@ import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What an operator asks for. Each applies to the epoch that the operator has seen, and to no later one. */
+/** A request from an operator. It applies only to the epoch that the operator has seen. */
 public sealed interface OperatorRequest {
 
     long epoch();
 
     String operator();
 
-    /** Who shall become primary, if the operator says so. */
-    default Optional<NodeId> wanted() {
+    /** Returns the node to promote, if the operator named one. */
+    default Optional<NodeId> promotionTarget() {
         return switch (this) {
             case Failover failover -> failover.target();
             case Switchover switchover -> switchover.target();
             case Cancel ignored -> Optional.empty();
             case AcknowledgeFlapping ignored -> Optional.empty();
-            case Reinitialise ignored -> Optional.empty();
+            case Reinitialize ignored -> Optional.empty();
             case Restart ignored -> Optional.empty();
             case Degrade ignored -> Optional.empty();
         };
     }
 
-    /** Replace the primary whatever its health. */
+    /** Replaces the primary regardless of its health. */
     record Failover(long epoch, String operator, Optional<NodeId> target, boolean allowDataLoss, String reason)
             implements OperatorRequest {}
 
     /**
-     * Hand the primary's role over with nothing lost and the least interruption.
+     * Transfers the primary role without data loss and with minimal interruption.
      *
-     * @param operation of which it is a part
+     * @param operation the operation that the switchover is part of, if any
      */
     record Switchover(
             long epoch, String operator, Optional<NodeId> target, String reason, Optional<OperationId> operation)
             implements OperatorRequest {
 
-        /** For its own sake. */
+        /** Creates a switchover that is not part of an operation. */
         public Switchover(long epoch, String operator, Optional<NodeId> target, String reason) {
             this(epoch, operator, target, reason, Optional.empty());
         }
     }
 
-    /** Give the running operation up, while nothing has been promoted. */
+    /** Cancels the running failover or switchover before any node is promoted. */
     record Cancel(long epoch, String operator) implements OperatorRequest {}
 
-    /** The operator has looked into the many failovers, or into a store that was restored: automatic ones may go on. */
+    /** Enables automatic failover again after the operator has investigated flapping or a restored store. */
     record AcknowledgeFlapping(long epoch, String operator) implements OperatorRequest {}
 
-    /** Acknowledge commits without a standby until one has caught up. */
+    /** Acknowledges commits without a standby until one has caught up. */
     record Degrade(long epoch, String operator, String reason) implements OperatorRequest {}
 
-    /** Replace a standby's data by a clone of the primary's. */
-    record Reinitialise(long epoch, String operator, NodeId node, String reason) implements OperatorRequest {}
+    /** Replaces a standby's data with a clone of the primary. */
+    record Reinitialize(long epoch, String operator, NodeId node, String reason) implements OperatorRequest {}
 
     /**
-     * Restart a node's server in its place. Of a primary this interrupts service.
+     * Restarts a node's server in place. Restarting the primary interrupts service.
      *
-     * @param id names the restart
-     * @param limit after which it is given up
-     * @param force although writes wait meanwhile
+     * @param id identifies the restart
+     * @param timeout time after which the restart is aborted
+     * @param force restart even if commits would block meanwhile
      */
-    record Restart(long epoch, String operator, NodeId node, String id, Duration limit, boolean force, String reason)
+    record Restart(long epoch, String operator, NodeId node, String id, Duration timeout, boolean force, String reason)
             implements OperatorRequest {}
 }

@@ -2,12 +2,12 @@ package dev.holdfast.failover.promotion;
 
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
+import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
 import dev.holdfast.model.replication.NodeParameters;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ServerParameters;
-import dev.holdfast.model.replication.Servicing;
-import dev.holdfast.model.replication.Servicing.Rollout;
-import dev.holdfast.model.replication.Servicing.Rollout.Stage;
 import dev.holdfast.model.topology.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,176 +18,199 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Brings the declared parameters to the servers, one after the other: standbys first, restarting those that have to be, and
- * the primary only once a standby runs with them. What a server can't be run with stops it. A primary is never restarted by it.
+ * Applies the declared parameters to one server at a time. Standbys come first and are restarted if necessary. The
+ * primary follows only after a standby runs with the new values, and is never restarted. The rollout stops if a server
+ * rejects the parameters.
  *
- * <p>A standby that has less of a {@link ServerParameters#CEILINGS} parameter than its primary can't apply the log. So more of
- * one comes to the primary when every standby has it in force, and less to a standby when the primary has.
+ * <p>A standby cannot replay WAL if one of its {@link ServerParameters#HOT_STANDBY_LIMITS} is lower than on the primary. An
+ * increase therefore reaches the primary only when it is in effect on every standby, and a decrease reaches the
+ * standbys only when it is in effect on the primary.
  */
-record ParameterRollout(Situation situation) {
+record ParameterRollout(FailoverConditions failoverConditions) {
 
-    private static final String RESTART = "parameters ";
+    private static final String RESTART_ID_PREFIX = "parameters ";
 
     private Map<String, String> declared() {
-        return situation.snapshot().parameters();
+        return failoverConditions.snapshot().parameters();
     }
 
     private Optional<Rollout> rollout() {
-        return situation.record().servicing().rollout();
+        return failoverConditions.record().maintenanceTasks().rollout();
     }
 
-    private Optional<NodeParameters> of(NodeId node) {
-        return situation.fresh(node).flatMap(report -> report.upkeep().parameters());
+    private Optional<NodeParameters> reportedParameters(NodeId node) {
+        return failoverConditions
+                .freshReport(node)
+                .flatMap(report -> report.maintenance().parameters());
     }
 
     private List<NodeId> standbys() {
-        return situation.others().stream().sorted().toList();
+        return failoverConditions.otherNodes().stream().sorted().toList();
     }
 
-    /** The record with what has been begun, restarted, stopped or ended. */
-    PrimaryRecord advanced(List<FailoverEvent> events) {
-        PrimaryRecord record = situation.record();
+    /** Starts, advances, stops or completes the rollout, and returns the updated record. */
+    PrimaryRecord advance(List<FailoverEvent> events) {
+        PrimaryRecord record = failoverConditions.record();
         String digest = ServerParameters.digest(declared());
-        Optional<Rollout> present = rollout();
-        if (present.isEmpty() && declared().isEmpty()) {
+        Optional<Rollout> current = rollout();
+        if (current.isEmpty() && declared().isEmpty()) {
             return record;
         }
-        if (present.filter(known -> known.digest().equals(digest)).isEmpty()) {
+        if (current.filter(known -> known.digest().equals(digest)).isEmpty()) {
             Set<String> names = new HashSet<>(declared().keySet());
-            present.ifPresent(former -> names.addAll(former.names()));
+            current.ifPresent(previous -> names.addAll(previous.names()));
             events.add(event(
                     EventType.PARAMETERS_ROLLOUT_STARTED,
-                    "the servers get other parameters, which the cluster declares: " + new TreeMap<>(declared())));
-            return record.with(record.servicing().with(new Rollout(digest, names, Stage.RUNNING, "")));
+                    "Started rolling out parameters: " + new TreeMap<>(declared())));
+            return record.with(record.maintenanceTasks().with(new Rollout(digest, names, Stage.RUNNING, "")));
         }
-        Rollout rollout = present.orElseThrow();
+        Rollout rollout = current.orElseThrow();
         if (rollout.stage() == Stage.STOPPED || record.phase() != FailoverPhase.STEADY) {
             return record;
         }
-        Optional<String> trouble = trouble(rollout);
-        if (trouble.isPresent()) {
-            events.add(event(EventType.PARAMETERS_REFUSED, trouble.get()));
-            return record.with(record.servicing().with(rollout.in(Stage.STOPPED, trouble.get())));
+        Optional<String> error = findError(rollout);
+        if (error.isPresent()) {
+            events.add(event(EventType.PARAMETERS_REJECTED, error.get()));
+            return record.with(record.maintenanceTasks().with(rollout.withStage(Stage.STOPPED, error.get())));
         }
-        Optional<PrimaryRecord> restarting = restarting(rollout, events);
+        Optional<PrimaryRecord> restarting = restartNextStandby(rollout, events);
         if (restarting.isPresent()) {
             return restarting.get();
         }
-        if (rollout.stage() == Stage.RUNNING && isEverywhere()) {
-            events.add(event(
-                    EventType.PARAMETERS_ROLLED_OUT, "every server has the parameters that the cluster declares"));
-            return record.with(record.servicing()
+        if (rollout.stage() == Stage.RUNNING && isAppliedEverywhere()) {
+            events.add(event(EventType.PARAMETERS_ROLLED_OUT, "Applied the declared parameters on all servers"));
+            return record.with(record.maintenanceTasks()
                     .with(new Rollout(rollout.digest(), declared().keySet(), Stage.DONE, "")));
         }
         return record;
     }
 
-    /** What the next server is to have. One at a time, and nobody while a server is restarted. */
-    Optional<Order> order() {
-        boolean idle = situation.record().phase() == FailoverPhase.STEADY
+    /** Returns the command for the next server. Servers are configured one at a time, and never during a restart. */
+    Optional<NodeCommand> nextCommand() {
+        boolean idle = failoverConditions.record().phase() == FailoverPhase.STEADY
                 && rollout().filter(known -> known.stage() != Stage.STOPPED).isPresent()
-                && !NodeServicing.isRestarting(situation.record());
-        if (!idle || of(situation.primary()).isEmpty()) {
+                && !NodeMaintenancePlanner.isRestarting(failoverConditions.record());
+        if (!idle || reportedParameters(failoverConditions.primary()).isEmpty()) {
             return Optional.empty();
         }
         for (NodeId node : standbys()) {
-            Optional<NodeParameters> its = of(node).filter(known -> situation.follows(node));
-            if (its.isPresent() && !has(node)) {
+            Optional<NodeParameters> reported =
+                    reportedParameters(node).filter(known -> failoverConditions.isFollowingPrimary(node));
+            if (reported.isPresent() && !hasTargetParameters(node)) {
                 return Optional.of(configure(node));
             }
         }
-        NodeId primary = situation.primary();
-        return !has(primary) && isSurvived() ? Optional.of(configure(primary)) : Optional.empty();
+        NodeId primary = failoverConditions.primary();
+        return !hasTargetParameters(primary) && areStandbysUpdated()
+                ? Optional.of(configure(primary))
+                : Optional.empty();
     }
 
-    private Order configure(NodeId node) {
-        return new Order.Configure(node, situation.record().number(), target(node));
+    private NodeCommand configure(NodeId node) {
+        return new NodeCommand.Configure(node, failoverConditions.record().fencingToken(), targetParameters(node));
     }
 
-    private boolean has(NodeId node) {
-        return of(node).filter(its -> its.digest().equals(ServerParameters.digest(target(node))))
+    private boolean hasTargetParameters(NodeId node) {
+        return reportedParameters(node)
+                .filter(reported -> reported.digest().equals(ServerParameters.digest(targetParameters(node))))
                 .isPresent();
     }
 
-    private boolean isPending(NodeId node) {
-        return of(node).filter(its -> !its.pendingRestart().isEmpty()).isPresent();
+    private boolean isRestartPending(NodeId node) {
+        return reportedParameters(node)
+                .filter(reported -> !reported.pendingRestart().isEmpty())
+                .isPresent();
     }
 
-    /** Whether every standby that answers runs with what it is to have, and one does at least, if there are any. */
-    private boolean isSurvived() {
-        List<NodeId> answering =
-                standbys().stream().filter(node -> of(node).isPresent()).toList();
-        return situation.others().isEmpty()
-                || (!answering.isEmpty()
-                        && answering.stream()
-                                .allMatch(node -> situation.follows(node) && has(node) && !isPending(node)));
+    /**
+     * Returns whether every reachable standby runs with its target parameters. If there are standbys, at least one must
+     * be reachable.
+     */
+    private boolean areStandbysUpdated() {
+        List<NodeId> reachable = standbys().stream()
+                .filter(node -> reportedParameters(node).isPresent())
+                .toList();
+        return failoverConditions.otherNodes().isEmpty()
+                || (!reachable.isEmpty()
+                        && reachable.stream()
+                                .allMatch(node -> failoverConditions.isFollowingPrimary(node)
+                                        && hasTargetParameters(node)
+                                        && !isRestartPending(node)));
     }
 
-    private boolean isEverywhere() {
-        return situation.snapshot().members().stream()
+    private boolean isAppliedEverywhere() {
+        return failoverConditions.snapshot().members().stream()
                 .map(Member::id)
-                .allMatch(node -> of(node).filter(its -> its.digest().equals(ServerParameters.digest(declared())))
+                .allMatch(node -> reportedParameters(node)
+                                .filter(reported -> reported.digest().equals(ServerParameters.digest(declared())))
                                 .isPresent()
-                        && !isPending(node));
+                        && !isRestartPending(node));
     }
 
-    /** Why it can't go on. */
-    private Optional<String> trouble(Rollout rollout) {
-        for (Member member : situation.snapshot().members()) {
+    /** Returns why the rollout cannot continue, if it cannot. */
+    private Optional<String> findError(Rollout rollout) {
+        for (Member member : failoverConditions.snapshot().members()) {
             NodeId node = member.id();
-            Optional<NodeParameters> its = of(node);
-            Optional<String> refused = its.flatMap(NodeParameters::refused)
-                    .filter(known -> known.digest().equals(ServerParameters.digest(target(node))))
-                    .map(known -> node + " can't be run with them: " + known.reason());
-            if (refused.isPresent()) {
-                return refused;
+            Optional<NodeParameters> reported = reportedParameters(node);
+            Optional<String> rejected = reported.flatMap(NodeParameters::rejected)
+                    .filter(known -> known.digest().equals(ServerParameters.digest(targetParameters(node))))
+                    .map(known -> node + " rejected the parameters: " + known.reason());
+            if (rejected.isPresent()) {
+                return rejected;
             }
-            boolean inVain = Optional.ofNullable(
-                            situation.record().servicing().restarts().get(node))
-                    .filter(restart -> restart.id().equals(restartId(rollout, its))
-                            && restart.state() == Servicing.Restart.State.DONE)
+            boolean alreadyRestarted = Optional.ofNullable(failoverConditions
+                            .record()
+                            .maintenanceTasks()
+                            .restarts()
+                            .get(node))
+                    .filter(restart -> restart.id().equals(restartId(rollout, reported))
+                            && restart.state() == MaintenanceTasks.Restart.State.DONE)
                     .isPresent();
-            if (inVain && isPending(node) && has(node)) {
-                return Optional.of("the restart of " + node + " did not bring into force: "
-                        + its.orElseThrow().pendingRestart());
+            if (alreadyRestarted && isRestartPending(node) && hasTargetParameters(node)) {
+                return Optional.of("Parameters did not take effect after the restart of " + node + ": "
+                        + reported.orElseThrow().pendingRestart());
             }
         }
         return Optional.empty();
     }
 
-    /** Another restart for other names: what comes into force with one is not waited for by the next. */
-    private static String restartId(Rollout rollout, Optional<NodeParameters> its) {
-        return RESTART
+    /** Each set of parameters gets its own restart ID, so that one restart is not mistaken for the next. */
+    private static String restartId(Rollout rollout, Optional<NodeParameters> reported) {
+        return RESTART_ID_PREFIX
                 + rollout.digest()
-                + its.map(NodeParameters::digest).map(digest -> " " + digest).orElse("");
+                + reported.map(NodeParameters::digest)
+                        .map(digest -> " " + digest)
+                        .orElse("");
     }
 
-    /** Has the next standby restarted whose parameters need it, if the cluster can spare it. */
-    private Optional<PrimaryRecord> restarting(Rollout rollout, List<FailoverEvent> events) {
-        PrimaryRecord record = situation.record();
-        boolean settled = record.reign().claimed().equals(record.reign().wanted());
-        if (!settled || NodeServicing.isRestarting(record)) {
+    /** Requests a restart of the next standby whose parameters require one, if the quorum allows it. */
+    private Optional<PrimaryRecord> restartNextStandby(Rollout rollout, List<FailoverEvent> events) {
+        PrimaryRecord record = failoverConditions.record();
+        boolean quorumStable =
+                record.primaryState().guaranteed().equals(record.primaryState().desired());
+        if (!quorumStable || NodeMaintenancePlanner.isRestarting(record)) {
             return Optional.empty();
         }
         for (NodeId node : standbys()) {
-            if (situation.follows(node)
-                    && has(node)
-                    && isPending(node)
-                    && NodeServicing.tooFewWithout(situation, node, "").isEmpty()) {
+            if (failoverConditions.isFollowingPrimary(node)
+                    && hasTargetParameters(node)
+                    && isRestartPending(node)
+                    && NodeMaintenancePlanner.quorumLossRejection(failoverConditions, node, "")
+                            .isEmpty()) {
                 events.add(event(
-                        EventType.NODE_RESTART_ORDERED,
-                        node + " is restarted for parameters that need it: "
-                                + of(node).orElseThrow().pendingRestart()));
-                return Optional.of(record.with(record.servicing()
+                        EventType.NODE_RESTART_REQUESTED,
+                        "Restarting " + node + " to apply parameters: "
+                                + reportedParameters(node).orElseThrow().pendingRestart()));
+                return Optional.of(record.with(record.maintenanceTasks()
                         .withRestart(
                                 node,
-                                Servicing.Restart.ordered(
-                                        restartId(rollout, of(node)),
-                                        "the declared parameters",
-                                        situation
+                                MaintenanceTasks.Restart.requested(
+                                        restartId(rollout, reportedParameters(node)),
+                                        "the parameter rollout",
+                                        failoverConditions
                                                 .snapshot()
                                                 .now()
-                                                .plus(situation
+                                                .plus(failoverConditions
                                                         .policy()
                                                         .timing()
                                                         .recover())))));
@@ -196,47 +219,49 @@ record ParameterRollout(Situation situation) {
         return Optional.empty();
     }
 
-    /** What the node is to have for now: the declared ones, but for ceilings that others aren't ready for. */
-    private Map<String, String> target(NodeId node) {
+    /** Returns the declared parameters, except for hot standby limits that must wait for other nodes. */
+    private Map<String, String> targetParameters(NodeId node) {
         Map<String, String> target = new HashMap<>(declared());
-        Map<String, Long> ofPrimary =
-                of(situation.primary()).map(NodeParameters::ceilings).orElse(Map.of());
-        for (String name : ServerParameters.CEILINGS) {
-            Long inForce = ofPrimary.get(name);
-            if (inForce == null) {
+        Map<String, Long> primaryLimits = reportedParameters(failoverConditions.primary())
+                .map(NodeParameters::hotStandbyLimits)
+                .orElse(Map.of());
+        for (String name : ServerParameters.HOT_STANDBY_LIMITS) {
+            Long effective = primaryLimits.get(name);
+            if (effective == null) {
                 continue;
             }
-            Optional<Long> wanted = Optional.ofNullable(declared().get(name)).map(Long::valueOf);
-            boolean held = node.equals(situation.primary())
-                    ? wanted.filter(value -> value > inForce && !haveAll(name, value))
+            Optional<Long> desired = Optional.ofNullable(declared().get(name)).map(Long::valueOf);
+            boolean deferred = node.equals(failoverConditions.primary())
+                    ? desired.filter(value -> value > effective && !allStandbysHaveAtLeast(name, value))
                             .isPresent()
-                    : wanted.map(value -> value < inForce).orElseGet(() -> isBeingRemoved(name));
-            if (held) {
-                target.put(name, Long.toString(inForce));
+                    : desired.map(value -> value < effective).orElseGet(() -> isBeingRemoved(name));
+            if (deferred) {
+                target.put(name, Long.toString(effective));
             }
         }
         return target;
     }
 
-    private boolean haveAll(String name, long value) {
-        return situation.others().stream()
-                .allMatch(node -> of(node).map(NodeParameters::ceilings)
-                        .map(ceilings -> ceilings.get(name))
-                        .filter(its -> its >= value)
+    private boolean allStandbysHaveAtLeast(String name, long value) {
+        return failoverConditions.otherNodes().stream()
+                .allMatch(node -> reportedParameters(node)
+                        .map(NodeParameters::hotStandbyLimits)
+                        .map(limits -> limits.get(name))
+                        .filter(reported -> reported >= value)
                         .isPresent());
     }
 
-    /** It was declared, isn't any more, and the primary still runs with it. */
+    /** Returns whether the parameter is no longer declared but still in effect on the primary. */
     private boolean isBeingRemoved(String name) {
-        NodeId primary = situation.primary();
+        NodeId primary = failoverConditions.primary();
         return rollout().filter(known -> known.names().contains(name)).isPresent()
-                && (!has(primary)
-                        || of(primary)
-                                .filter(its -> its.pendingRestart().contains(name))
+                && (!hasTargetParameters(primary)
+                        || reportedParameters(primary)
+                                .filter(reported -> reported.pendingRestart().contains(name))
                                 .isPresent());
     }
 
     private FailoverEvent event(EventType type, String text) {
-        return new FailoverEvent(type, text, FailoverDecider.evidence(situation.snapshot()));
+        return new FailoverEvent(type, text, FailoverDecider.evidence(failoverConditions.snapshot()));
     }
 }

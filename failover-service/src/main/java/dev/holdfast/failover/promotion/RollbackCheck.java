@@ -1,7 +1,7 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.model.replication.Position;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * checked before the primary starts: a standby that is ahead within the same WAL segment would connect and overwrite
  * its own copy of that segment.
  */
-record RollbackCheck(Situation situation) {
+record RollbackCheck(FailoverConditions failoverConditions) {
 
     /**
      * Returns whether the primary must stay down until more standbys have reported their WAL positions. It could not
@@ -23,15 +23,17 @@ record RollbackCheck(Situation situation) {
      */
     boolean mustWait() {
         List<Optional<AgentReport>> possible = standbys().stream()
-                .map(situation::fresh)
+                .map(failoverConditions::freshReport)
                 .filter(report -> report.map(this::mayReportPosition).orElse(true))
                 .toList();
         long known = possible.stream()
                 .flatMap(Optional::stream)
                 .filter(report -> report.postgres() == AgentReport.Postgres.RUNNING)
                 .count();
-        return !situation.isDeclaredAsync()
-                && known < Math.min(situation.reign().claimed().required(), possible.size());
+        return !failoverConditions.isDeclaredAsync()
+                && known
+                        < Math.min(
+                                failoverConditions.primaryState().guaranteed().required(), possible.size());
     }
 
     /**
@@ -43,18 +45,22 @@ record RollbackCheck(Situation situation) {
             case RUNNING -> true;
             case ABSENT, FENCED -> false;
             case STOPPED, CRASHED, STARTING, UP ->
-                report.clock().reading().compareTo(situation.policy().timing().start()) < 0;
+                report.clock()
+                                .reading()
+                                .compareTo(failoverConditions.policy().timing().start())
+                        < 0;
         };
     }
 
     /** Returns the highest position that a synchronous standby has flushed on the primary's timeline, if any. */
-    Optional<Position> minimumPosition() {
+    Optional<WalPosition> minimumPosition() {
         return standbys().stream()
-                .flatMap(node -> situation.fresh(node).stream())
+                .flatMap(node -> failoverConditions.freshReport(node).stream())
                 .filter(AgentReport::isConsistentStandby)
                 .map(AgentReport::position)
-                .filter(position -> position.timeline() == situation.reign().timeline())
-                .max(Comparator.comparing(Position::flushed));
+                .filter(position ->
+                        position.timeline() == failoverConditions.primaryState().timeline())
+                .max(Comparator.comparing(WalPosition::flushed));
     }
 
     /**
@@ -62,19 +68,21 @@ record RollbackCheck(Situation situation) {
      * them was rolled back, so fencing by quorum proves nothing. Relies on the primary's last report to this controller.
      */
     Optional<String> missingOnStandbys() {
-        Synchronous claimed = situation.reign().claimed();
-        List<Position> detached = standbys().stream()
-                .map(situation.detached()::get)
+        SyncQuorum guaranteed = failoverConditions.primaryState().guaranteed();
+        List<WalPosition> detached = standbys().stream()
+                .map(failoverConditions.detachedPositions()::get)
                 .filter(Objects::nonNull)
                 .toList();
-        if (claimed.claimsNothing() || detached.size() < situation.rules().toDetach(claimed)) {
+        if (guaranteed.guaranteesNothing()
+                || detached.size() < failoverConditions.rules().requiredDetachCount(guaranteed)) {
             return Optional.empty();
         }
-        return situation
-                .newest(situation.primary())
+        return failoverConditions
+                .latestReport(failoverConditions.primary())
                 .flatMap(report -> report.conditions().confirmed())
-                .filter(confirmed -> confirmed.timeline() == situation.reign().timeline())
-                .map(Position::flushed)
+                .filter(confirmed -> confirmed.timeline()
+                        == failoverConditions.primaryState().timeline())
+                .map(WalPosition::flushed)
                 .filter(confirmed -> detached.stream()
                         .allMatch(position -> position.flushed().isBefore(confirmed)))
                 .map(confirmed -> "The standbys confirmed WAL up to LSN " + confirmed
@@ -83,10 +91,12 @@ record RollbackCheck(Situation situation) {
 
     /** The timeline of an unconfirmed primary is unknown, and so is the history of a node that awaits a clone. */
     private List<NodeId> standbys() {
-        Synchronous claimed = situation.reign().confirmed() ? situation.reign().claimed() : Synchronous.NONE;
-        return situation.others().stream()
-                .filter(claimed.standbys()::contains)
-                .filter(node -> !situation.record().doubtful().contains(node))
+        SyncQuorum guaranteed = failoverConditions.primaryState().confirmed()
+                ? failoverConditions.primaryState().guaranteed()
+                : SyncQuorum.NONE;
+        return failoverConditions.otherNodes().stream()
+                .filter(guaranteed.standbys()::contains)
+                .filter(node -> !failoverConditions.record().pendingReinit().contains(node))
                 .toList();
     }
 }

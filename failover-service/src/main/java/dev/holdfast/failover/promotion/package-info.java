@@ -1,4 +1,6 @@
-/** Decides the failover and switchover of a PostgreSQL primary, from facts alone: no clock, no I/O. */
+/**
+ * Decides failovers and switchovers of a PostgreSQL primary as a pure function of a snapshot, without clocks or I/O.
+ */
 @NullMarked
 package dev.holdfast.failover.promotion;
 

@@ -9,16 +9,16 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows what is published of a cluster. */
+/** Shows the published endpoints of a cluster. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Failover")
 class PublicationController {
 
-    private final PublicationDesk desk;
+    private final PublicationQueries queries;
 
-    PublicationController(PublicationDesk desk) {
-        this.desk = desk;
+    PublicationController(PublicationQueries queries) {
+        this.queries = queries;
     }
 
     @GetMapping("/publication")
@@ -27,6 +27,6 @@ class PublicationController {
             summary = "Get published endpoints",
             description = "Queries each DNS or Kubernetes target and compares it with the desired endpoints.")
     PublicationView publication(@PathVariable ClusterId id) {
-        return desk.look(id);
+        return queries.status(id);
     }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.publication;
 
-/** A place where endpoints are published doesn't answer, or refuses. It may do otherwise later. */
+/** Thrown when an endpoint provider does not respond or rejects a request. A retry may succeed. */
 public final class PublicationException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -1,15 +1,15 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.failover.publication.plan.Endpoints;
-import dev.holdfast.failover.publication.plan.Standing;
+import dev.holdfast.failover.publication.plan.DesiredEndpoints;
+import dev.holdfast.failover.publication.plan.PublishedState;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,156 +24,156 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the journal what is published of one cluster at one place. While the store doesn't take it, for whatever reason, it
- * remembers what to tell, and throws nothing: publishing goes on without the journal. Used by one thread.
+ * Records the publication events of one cluster and provider in the journal. If the store fails for any reason, events
+ * are buffered and no exception is thrown, so that publishing continues. Not thread-safe.
  */
 final class PublicationJournal {
 
     private static final Logger log = LoggerFactory.getLogger(PublicationJournal.class);
 
-    private static final String SERVICE = "failover-service";
+    private static final String SERVICE_ACTOR = "failover-service";
 
-    /** While the store is away hardly anything changes; what is older than so many events is in the log only. */
-    private static final int MAX_UNTOLD = 20;
+    /** Little changes during a store outage. Older events are dropped and appear only in the log. */
+    private static final int MAX_PENDING_EVENTS = 20;
 
-    /** The places of one cluster are few, so the newest event of one is among so many. */
-    private static final int MAX_READ = 20;
+    /** A cluster has few providers, so this many events include the latest one of each. */
+    private static final int MAX_EVENTS_TO_READ = 20;
 
     private final ClusterStateStore store;
     private final ClusterId cluster;
-    private final Deque<JournalEntry> untold = new ArrayDeque<>();
-    private Optional<Boolean> troubled = Optional.empty();
-    private Set<Endpoint> toldInTurns = Set.of();
-    private boolean refused;
+    private final Deque<JournalEntry> pendingEvents = new ArrayDeque<>();
+    private Optional<Boolean> failing = Optional.empty();
+    private Set<Endpoint> reportedRotation = Set.of();
+    private boolean storeErrorLogged;
 
     PublicationJournal(ClusterStateStore store, ClusterId cluster) {
         this.store = store;
         this.cluster = cluster;
     }
 
-    /** What is to stand there now, whether or not it does already. */
-    void wanted(Endpoints endpoints) {
-        if (!endpoints.inTurns().equals(toldInTurns)) {
-            toldInTurns = Set.of();
+    /** Notes the desired endpoints, whether or not they are published yet. */
+    void updateDesired(DesiredEndpoints endpoints) {
+        if (!endpoints.rotationPool().equals(reportedRotation)) {
+            reportedRotation = Set.of();
         }
     }
 
-    /** Endpoints that take turns are told of once: they change places every few seconds for as long as their regions differ in weight. */
-    void published(PublicationPlace place, Standing before, Endpoints endpoints) {
-        if (!toldInTurns.isEmpty()) {
+    /**
+     * Records a publication. Rotating endpoints are recorded only once, because they change every few seconds while
+     * region weights differ.
+     */
+    void recordPublished(EndpointProvider provider, PublishedState before, DesiredEndpoints endpoints) {
+        if (!reportedRotation.isEmpty()) {
             return;
         }
-        toldInTurns = endpoints.inTurns();
+        reportedRotation = endpoints.rotationPool();
         Map<String, Object> evidence = new LinkedHashMap<>();
-        evidence.put("epoch", endpoints.stamp().epoch());
-        evidence.put("before", lists(before.content()));
-        evidence.put("after", lists(place.content(endpoints)));
+        evidence.put("epoch", endpoints.version().epoch());
+        evidence.put("before", toJsonLists(before.content()));
+        evidence.put("after", toJsonLists(provider.content(endpoints)));
         add(
                 EventType.ENDPOINTS_PUBLISHED,
-                place,
-                "the endpoints stand in the " + place.name() + ": "
+                provider,
+                "Published endpoints to " + provider.name() + ": "
                         + endpoints
                                 .primary()
                                 .map(primary -> "primary " + primary + ", others ")
-                                .orElse("")
-                        + (endpoints.others().isEmpty() ? "none" : endpoints.others())
-                        + (endpoints.inTurns().isEmpty() ? "" : ", in turns, of " + endpoints.inTurns()),
+                                .orElse("") + (endpoints.others().isEmpty() ? "none" : endpoints.others())
+                        + (endpoints.rotationPool().isEmpty() ? "" : ", rotating among " + endpoints.rotationPool()),
                 evidence);
     }
 
-    void withdrawn(PublicationPlace place, Standing before) {
-        toldInTurns = Set.of();
+    void recordWithdrawn(EndpointProvider provider, PublishedState before) {
+        reportedRotation = Set.of();
         add(
                 EventType.ENDPOINTS_WITHDRAWN,
-                place,
-                "the endpoints were withdrawn from the " + place.name(),
-                Map.of("before", lists(before.content())));
+                provider,
+                "Withdrew endpoints from " + provider.name(),
+                Map.of("before", toJsonLists(before.content())));
     }
 
-    /** Tells of trouble, unless it has been told already, by whichever replica. */
-    void failed(PublicationPlace place, String cause) {
-        if (!isTroubled(place)) {
+    /** Records a failure, unless any replica has already recorded it. */
+    void recordFailure(EndpointProvider provider, String cause) {
+        if (!isFailing(provider)) {
             add(
                     EventType.PUBLICATION_FAILED,
-                    place,
-                    "the endpoints can't be published in the " + place.name() + ": " + cause,
+                    provider,
+                    "Failed to publish endpoints to " + provider.name() + ": " + cause,
                     Map.of());
-            troubled = Optional.of(true);
+            failing = Optional.of(true);
         }
     }
 
-    /** Tells that trouble is over, if any has been told. */
-    void succeeded(PublicationPlace place) {
-        if (isTroubled(place)) {
+    /** Records a recovery if a failure was recorded before. */
+    void recordSuccess(EndpointProvider provider) {
+        if (isFailing(provider)) {
             add(
                     EventType.PUBLICATION_RECOVERED,
-                    place,
-                    "the endpoints are published in the " + place.name() + " again",
+                    provider,
+                    "Publishing endpoints to " + provider.name() + " has recovered",
                     Map.of());
-            troubled = Optional.of(false);
+            failing = Optional.of(false);
         }
     }
 
-    /** From now on another replica may tell. */
-    void rest() {
-        troubled = Optional.empty();
+    /** Clears the cached failure state, because another replica may now record events. */
+    void reset() {
+        failing = Optional.empty();
     }
 
-    /** Writes what has not been written yet; keeps it when the store doesn't take it. */
+    /** Writes the buffered events, and retains them if the store fails. */
     void flush() {
-        if (untold.isEmpty()) {
+        if (pendingEvents.isEmpty()) {
             return;
         }
-        List<JournalEntry> entries = List.copyOf(untold);
+        List<JournalEntry> entries = List.copyOf(pendingEvents);
         try {
             store.change(change -> {
                 entries.forEach(change::record);
                 return change.revision();
             });
-            untold.clear();
-            refused = false;
+            pendingEvents.clear();
+            storeErrorLogged = false;
         } catch (RuntimeException e) {
-            untoldBecauseOf(e);
+            logStoreFailure(e);
         }
     }
 
-    private void add(EventType type, PublicationPlace place, String message, Map<String, Object> evidence) {
+    private void add(EventType type, EndpointProvider provider, String message, Map<String, Object> evidence) {
         log.info("{}: {} ({})", cluster, message, type);
         Map<String, Object> all = new LinkedHashMap<>(evidence);
-        all.put("place", place.name());
-        if (untold.size() == MAX_UNTOLD) {
-            untold.removeFirst();
+        all.put("provider", provider.name());
+        if (pendingEvents.size() == MAX_PENDING_EVENTS) {
+            pendingEvents.removeFirst();
         }
-        untold.add(JournalEntry.of(type, SERVICE, message).about(cluster).with(all));
+        pendingEvents.add(
+                JournalEntry.of(type, SERVICE_ACTOR, message).about(cluster).with(all));
     }
 
-    /** That the store is away is told elsewhere; anything else is told once, until events can be written again. */
-    private void untoldBecauseOf(RuntimeException failure) {
-        if (failure instanceof StoreUnavailableException || refused) {
-            log.debug("{} events about what is published of {} wait for the store", untold.size(), cluster, failure);
+    /** Store outages are logged elsewhere. Any other error is logged once until a write succeeds again. */
+    private void logStoreFailure(RuntimeException failure) {
+        if (failure instanceof StoreUnavailableException || storeErrorLogged) {
+            log.debug("{} publication events of {} are waiting for the store", pendingEvents.size(), cluster, failure);
         } else {
-            log.error(
-                    "the journal can't be told what is published of {}; it is published all the same",
-                    cluster,
-                    failure);
-            refused = true;
+            log.error("cannot record publication events of {} in the journal; publishing continues", cluster, failure);
+            storeErrorLogged = true;
         }
     }
 
-    /** While the store doesn't say, and nothing is known from before, there is none. */
-    private boolean isTroubled(PublicationPlace place) {
-        if (troubled.isEmpty()) {
+    /** Returns false if the store cannot be read and no state is cached. */
+    private boolean isFailing(EndpointProvider provider) {
+        if (failing.isEmpty()) {
             try {
-                troubled = Optional.of(newestTells(place));
+                failing = Optional.of(isLatestEventFailure(provider));
             } catch (RuntimeException e) {
-                untoldBecauseOf(e);
+                logStoreFailure(e);
                 return false;
             }
         }
-        return troubled.get();
+        return failing.get();
     }
 
-    private boolean newestTells(PublicationPlace place) {
+    private boolean isLatestEventFailure(EndpointProvider provider) {
         JournalFilter all = JournalFilter.ALL;
         JournalFilter filter = new JournalFilter(
                 Set.of(EventType.PUBLICATION_FAILED, EventType.PUBLICATION_RECOVERED),
@@ -183,19 +183,19 @@ final class PublicationJournal {
                 all.actor(),
                 all.from(),
                 all.to());
-        List<JournalEvent> events = store.read(view -> view.journal(filter, Optional.empty(), MAX_READ));
+        List<JournalEvent> events = store.read(view -> view.journal(filter, Optional.empty(), MAX_EVENTS_TO_READ));
         return events.stream()
                 .map(JournalEvent::entry)
-                .filter(entry -> place.name().equals(entry.evidence().get("place")))
+                .filter(entry -> provider.name().equals(entry.evidence().get("provider")))
                 .findFirst()
                 .filter(entry -> entry.type() == EventType.PUBLICATION_FAILED)
                 .isPresent();
     }
 
-    /** As JSON values. */
-    private static Map<String, List<String>> lists(SortedMap<String, ? extends Collection<String>> content) {
-        Map<String, List<String>> lists = new LinkedHashMap<>();
-        content.forEach((name, addresses) -> lists.put(name, new ArrayList<>(addresses)));
-        return lists;
+    /** Converts the content to JSON values. */
+    private static Map<String, List<String>> toJsonLists(SortedMap<String, ? extends Collection<String>> content) {
+        Map<String, List<String>> toJsonLists = new LinkedHashMap<>();
+        content.forEach((name, addresses) -> toJsonLists.put(name, new ArrayList<>(addresses)));
+        return toJsonLists;
     }
 }

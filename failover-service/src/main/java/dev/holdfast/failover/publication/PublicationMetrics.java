@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.DoubleSupplier;
 
-/** The meters of publishing; {@code docs/publication.md} explains each. */
+/** Publication metrics, documented in {@code docs/guides/endpoint-publication.md}. */
 public final class PublicationMetrics {
 
     private final MeterRegistry registry;
@@ -15,7 +15,7 @@ public final class PublicationMetrics {
         this.registry = registry;
     }
 
-    /** What came of a try. */
+    /** The outcome of an attempt. */
     enum Outcome {
         PUBLISHED("published"),
         WITHDRAWN("withdrawn"),
@@ -28,23 +28,28 @@ public final class PublicationMetrics {
         }
     }
 
-    void count(ClusterId cluster, String kind, Outcome outcome) {
+    void countUpdate(ClusterId cluster, String kind, Outcome outcome) {
         Counter.builder("holdfast.publication.updates")
-                .description("Tries to publish the endpoints of a cluster")
+                .description("Attempts to publish the endpoints of a cluster")
                 .tag("cluster", cluster.value())
-                .tag("place", kind)
+                .tag("provider", kind)
                 .tag("outcome", outcome.tag)
                 .register(registry)
                 .increment();
     }
 
-    /** @param seconds since when what is published is not what it should be; read by any thread, and held by the gauge */
-    Gauge behind(ClusterId cluster, String kind, DoubleSupplier seconds) {
+    /**
+     * Registers the lag gauge.
+     *
+     * @param seconds how long the published state has differed from the desired state; called from any thread and
+     *     strongly referenced by the gauge
+     */
+    Gauge registerLagGauge(ClusterId cluster, String kind, DoubleSupplier seconds) {
         return Gauge.builder("holdfast.publication.behind", seconds, DoubleSupplier::getAsDouble)
-                .description("For how long what is published has not been what it should be")
+                .description("How long the published endpoints have differed from the desired endpoints")
                 .baseUnit("seconds")
                 .tag("cluster", cluster.value())
-                .tag("place", kind)
+                .tag("provider", kind)
                 .strongReference(true)
                 .register(registry);
     }

@@ -3,19 +3,20 @@ package dev.holdfast.failover.publication;
 import java.time.Duration;
 
 /**
- * How often and how soon publishing takes its steps.
+ * The intervals and retry delays of publishing.
  *
- * @param look from one look at what stands published to the next, when nothing has changed
- * @param retry after the first failure; twice as long after each further one
- * @param longestRetry after ever so many
- * @param attention from one look at whether this replica keeps the cluster to the next
+ * @param resyncInterval the interval between reads of the published state when nothing has changed
+ * @param retryDelay the delay after the first failure, doubled after each further failure
+ * @param maxRetryDelay the maximum retry delay
+ * @param ownershipCheckInterval the interval between checks of whether this replica owns the cluster
  */
-public record PublicationTimings(Duration look, Duration retry, Duration longestRetry, Duration attention) {
+public record PublicationTimings(
+        Duration resyncInterval, Duration retryDelay, Duration maxRetryDelay, Duration ownershipCheckInterval) {
 
-    /** After this many failures in a row. */
-    Duration afterFailures(int failures) {
-        // Past this many doublings it is the longest anyhow, and must not overflow.
-        Duration doubled = retry.multipliedBy(1L << Math.min(failures - 1, 20));
-        return doubled.compareTo(longestRetry) > 0 ? longestRetry : doubled;
+    /** Returns the delay after the given number of consecutive failures. */
+    Duration backoff(int failures) {
+        // Cap the exponent to avoid overflow; the maximum delay applies by then.
+        Duration doubled = retryDelay.multipliedBy(1L << Math.min(failures - 1, 20));
+        return doubled.compareTo(maxRetryDelay) > 0 ? maxRetryDelay : doubled;
     }
 }

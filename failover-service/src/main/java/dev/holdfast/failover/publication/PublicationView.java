@@ -7,42 +7,43 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * What is published of a cluster, and what should be.
+ * The published and desired endpoints of a cluster.
  *
- * @param epoch the cluster's; absent while no primary is known for certain, and what is published stays as it is
- * @param primary where clients of the primary are to be led
- * @param standbys where clients that only read are to be led
+ * @param epoch the cluster's epoch; absent while there is no confirmed primary, in which case the published endpoints
+ *     are retained
+ * @param primary the desired endpoint for clients of the primary
+ * @param standbys the desired endpoints for read-only clients
  */
 public record PublicationView(
-        Optional<Long> epoch, Optional<Endpoint> primary, List<Endpoint> standbys, List<Place> places) {
+        Optional<Long> epoch, Optional<Endpoint> primary, List<Endpoint> standbys, List<Provider> providers) {
 
-    /** What stands at one place, compared with what should. */
+    /** How the published state of one provider compares with the desired state. */
     public enum State {
-        /** It is as it should be. */
-        IN_FORCE,
-        /** Nothing can be said about the primary now, so it stays as it is. */
-        KEPT,
-        /** It is not yet as it should be. */
+        /** The published state matches the desired state. */
+        IN_EFFECT,
+        /** There is no confirmed primary, so the published state is retained. */
+        RETAINED,
+        /** The published state does not match the desired state yet. */
         BEHIND,
-        /** It is of a newer state than the store has, and stays. */
+        /** The published state is newer than the store's and is left unchanged. */
         NEWER_THAN_STORE,
-        /** The place gives no answer. */
+        /** The provider does not respond. */
         UNREACHABLE
     }
 
     /**
-     * One place.
+     * The status of one provider.
      *
-     * @param epoch of the state that is published; absent when Holdfast has published nothing
-     * @param published which addresses stand under which name
-     * @param wanted which should; absent while no primary is known for certain
-     * @param trouble why there is no answer
+     * @param epoch the epoch of the published state; absent if Holdfast has published nothing
+     * @param published the published addresses by name
+     * @param desired the desired addresses by name; absent while there is no confirmed primary
+     * @param error why the provider could not be read
      */
-    public record Place(
+    public record Provider(
             String name,
             State state,
             Optional<Long> epoch,
             SortedMap<String, SortedSet<String>> published,
-            Optional<SortedMap<String, SortedSet<String>>> wanted,
-            Optional<String> trouble) {}
+            Optional<SortedMap<String, SortedSet<String>>> desired,
+            Optional<String> error) {}
 }

@@ -1,4 +1,4 @@
-/** Publishes the endpoints of clusters outside of the gateways, beside failovers and never in their way. */
+/** Publishes cluster endpoints outside the gateways, concurrently with failovers and without ever blocking them. */
 @NullMarked
 package dev.holdfast.failover.publication;
 

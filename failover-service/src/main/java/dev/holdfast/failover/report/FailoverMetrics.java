@@ -1,14 +1,14 @@
 package dev.holdfast.failover.report;
 
-import dev.holdfast.failover.consistency.CheckResult;
+import dev.holdfast.failover.consistency.ConsistencyCheckResult;
 import dev.holdfast.failover.promotion.FailoverReadiness;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,108 +21,115 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the failovers that end while this replica keeps their cluster, whoever ended them, and times their outages, as the
- * journal tells them. Used by one thread.
+ * Exports failover counts and outage durations from the journal. A failover is counted if it ends while this replica
+ * owns the cluster, regardless of which replica ended it. Not thread-safe.
  */
 public final class FailoverMetrics {
 
-    /** A failover has about eight events, and between two looks hardly more than one ends. */
+    /** A failover has about eight events, and rarely more than one failover ends between two updates. */
     private static final int MAX_EVENTS = 200;
 
     private final MeterRegistry registry;
     private final ClusterStateStore store;
-    private final ServicingMetrics servicing;
+    private final MaintenanceMetrics maintenance;
     private final ReplicationMetrics replication;
     private final ReadinessMetrics readiness;
-    private final Map<ClusterId, Kept> kept = new HashMap<>();
+    private final Map<ClusterId, TrackedCluster> tracked = new HashMap<>();
 
-    /** @param counted the version of the primary up to which ended failovers are counted */
-    private record Kept(AtomicLong epoch, Gauge gauge, Revision counted) {}
+    /**
+     * The metric state of an owned cluster.
+     *
+     * @param countedRevision the version of the primary state up to which ended failovers have been counted
+     */
+    private record TrackedCluster(AtomicLong epoch, Gauge gauge, Revision countedRevision) {}
 
     public FailoverMetrics(MeterRegistry registry, ClusterStateStore store) {
         this.registry = registry;
         this.store = store;
-        this.servicing = new ServicingMetrics(registry);
+        this.maintenance = new MaintenanceMetrics(registry);
         this.replication = new ReplicationMetrics(registry);
         this.readiness = new ReadinessMetrics(registry);
     }
 
-    /** Notes the primary of a cluster that is kept here, as stored. What had ended at the first call is not counted. */
-    public void keeps(ClusterPrimary primary) {
-        servicing.keeps(primary);
-        Kept before = kept.computeIfAbsent(primary.cluster(), cluster -> begin(cluster, primary.version()));
-        before.epoch().set(primary.record().number().epoch());
-        if (primary.version().isAfter(before.counted())) {
-            count(primary, before.counted());
-            kept.put(primary.cluster(), new Kept(before.epoch(), before.gauge(), primary.version()));
+    /** Updates the metrics of an owned cluster. Failovers that ended before the first call are not counted. */
+    public void update(ClusterPrimary requirePrimary) {
+        maintenance.update(requirePrimary);
+        TrackedCluster before = tracked.computeIfAbsent(
+                requirePrimary.cluster(), cluster -> register(cluster, requirePrimary.version()));
+        before.epoch().set(requirePrimary.record().fencingToken().epoch());
+        if (requirePrimary.version().isAfter(before.countedRevision())) {
+            countEndedFailovers(requirePrimary, before.countedRevision());
+            tracked.put(
+                    requirePrimary.cluster(),
+                    new TrackedCluster(before.epoch(), before.gauge(), requirePrimary.version()));
         }
     }
 
     /**
-     * Notes how far the standbys of a cluster that is kept here are behind.
+     * Updates the replication lag of an owned cluster.
      *
-     * @param bytes by node, of those of which it is known
+     * @param bytes the lag of each standby for which it is known
      */
-    public void lag(ClusterState.Members members, Map<NodeId, Long> bytes) {
-        replication.lag(members, bytes);
+    public void updateLag(ClusterState.ClusterSnapshot clusterSnapshot, Map<NodeId, Long> bytes) {
+        replication.updateLag(clusterSnapshot, bytes);
     }
 
     /** Exports the current failover readiness of a cluster that this replica owns. */
-    public void readiness(ClusterId cluster, FailoverReadiness current) {
+    public void updateReadiness(ClusterId cluster, FailoverReadiness current) {
         readiness.update(cluster, current);
     }
 
-    /** The cluster is not kept here any more. */
-    public void leaves(ClusterId cluster) {
-        replication.leaves(cluster);
+    /** Removes the gauges of a cluster that this replica no longer owns. */
+    public void remove(ClusterId cluster) {
+        replication.remove(cluster);
         readiness.remove(cluster);
-        servicing.leaves(cluster);
-        Optional.ofNullable(kept.remove(cluster)).ifPresent(known -> registry.remove(known.gauge()));
+        maintenance.remove(cluster);
+        Optional.ofNullable(tracked.remove(cluster)).ifPresent(known -> registry.remove(known.gauge()));
     }
 
-    private Kept begin(ClusterId cluster, Revision version) {
+    private TrackedCluster register(ClusterId cluster, Revision version) {
         AtomicLong epoch = new AtomicLong();
         Gauge gauge = Gauge.builder("holdfast.failover.epoch", epoch, AtomicLong::get)
-                .description("The epoch of a cluster that this replica keeps")
+                .description("Current epoch of a cluster that this replica owns")
                 .tag("cluster", cluster.value())
                 .register(registry);
-        return new Kept(epoch, gauge, version);
+        return new TrackedCluster(epoch, gauge, version);
     }
 
-    private void count(ClusterPrimary primary, Revision counted) {
+    private void countEndedFailovers(ClusterPrimary requirePrimary, Revision countedRevision) {
         List<FailoverReport> reports =
-                store.read(view -> FailoverReports.read(view, Optional.of(primary.cluster()), MAX_EVENTS));
+                store.read(view -> FailoverReportBuilder.read(view, Optional.of(requirePrimary.cluster()), MAX_EVENTS));
         reports.stream()
                 .filter(report -> report.endedAt().isPresent())
-                .filter(report ->
-                        report.newest().isAfter(counted) && !report.newest().isAfter(primary.version()))
-                .forEach(this::ended);
-        reports.forEach(report -> report.lost().stream()
-                .filter(lost -> lost.revision() > counted.value()
-                        && lost.revision() <= primary.version().value())
-                .forEach(lost -> lost(report.cluster(), lost)));
+                .filter(report -> report.lastRevision().isAfter(countedRevision)
+                        && !report.lastRevision().isAfter(requirePrimary.version()))
+                .forEach(this::recordFailover);
+        reports.forEach(report -> report.dataLoss().stream()
+                .filter(dataLoss -> dataLoss.revision() > countedRevision.value()
+                        && dataLoss.revision() <= requirePrimary.version().value())
+                .forEach(dataLoss -> recordDataLoss(report.cluster(), dataLoss)));
     }
 
-    private void lost(ClusterId cluster, FailoverReport.Lost lost) {
-        lost.bytes()
-                .ifPresent(bytes -> Counter.builder("holdfast.failover.lost.log")
-                        .description("Bytes of the log that failovers have lost, as far as it is known")
+    private void recordDataLoss(ClusterId cluster, FailoverReport.DataLoss dataLoss) {
+        dataLoss.bytes()
+                .ifPresent(bytes -> Counter.builder("holdfast.failover.lost.wal")
+                        .description("Bytes of WAL known to have been lost in failovers")
                         .baseUnit("bytes")
                         .tag("cluster", cluster.value())
                         .register(registry)
                         .increment(bytes));
-        lost.transactions()
+        dataLoss.transactions()
                 .ifPresent(transactions -> Counter.builder("holdfast.failover.lost.transactions")
-                        .description("Committed transactions that failovers have lost, as far as it is known")
+                        .description("Committed transactions known to have been lost in failovers")
                         .tag("cluster", cluster.value())
                         .register(registry)
                         .increment(transactions));
     }
 
-    /** Counts what a check of consistency has shown. */
-    public void checked(ClusterId cluster, CheckResult check) {
+    /** Counts the result of a consistency check. */
+    public void recordConsistencyCheck(ClusterId cluster, ConsistencyCheckResult check) {
         Counter.builder("holdfast.failover.checks")
-                .description("Checks of consistency after failovers and switchovers")
+                .description("Consistency checks after failovers and switchovers")
                 .tag("cluster", cluster.value())
                 .tag("check", check.name())
                 .tag("outcome", check.outcome().name().toLowerCase(Locale.ROOT))
@@ -130,30 +137,30 @@ public final class FailoverMetrics {
                 .increment();
     }
 
-    /** Counts a hook whose call has ended. */
-    public void hookEnded(ClusterId cluster, HookRun run, boolean succeeded) {
+    /** Counts a completed hook call. */
+    public void recordHookCall(ClusterId cluster, HookRun run, boolean succeeded) {
         Counter.builder("holdfast.failover.hooks")
-                .description("Hooks of failovers and switchovers whose call has ended")
+                .description("Completed failover and switchover hook calls")
                 .tag("cluster", cluster.value())
                 .tag("hook", run.hook())
                 .tag("when", run.when().name().toLowerCase(Locale.ROOT))
-                .tag("outcome", succeeded ? "called" : "failed")
+                .tag("outcome", succeeded ? "succeeded" : "failed")
                 .register(registry)
                 .increment();
     }
 
-    /** Counts a call of a webhook cluster's service that has ended. Safe for use by many threads. */
-    public void webhookEnded(ClusterId cluster, String action, boolean done) {
+    /** Counts a completed call to the service of a webhook cluster. Thread-safe. */
+    public void recordWebhookCall(ClusterId cluster, String action, boolean succeeded) {
         Counter.builder("holdfast.failover.webhook.calls")
                 .description("Calls that fence, promote, verify or rejoin a node of a webhook cluster")
                 .tag("cluster", cluster.value())
                 .tag("action", action.toLowerCase(Locale.ROOT))
-                .tag("outcome", done ? "done" : "failed")
+                .tag("outcome", succeeded ? "done" : "failed")
                 .register(registry)
                 .increment();
     }
 
-    private void ended(FailoverReport report) {
+    private void recordFailover(FailoverReport report) {
         String cluster = report.cluster().value();
         String kind = report.kind().toLowerCase(Locale.ROOT);
         Counter.builder("holdfast.failover.ended")
@@ -165,7 +172,7 @@ public final class FailoverMetrics {
                 .increment();
         report.outage()
                 .ifPresent(outage -> Timer.builder("holdfast.failover.outage")
-                        .description("How long writes were not acknowledged")
+                        .description("Duration of the write outage during a failover or switchover")
                         .tag("cluster", cluster)
                         .tag("kind", kind)
                         .register(registry)

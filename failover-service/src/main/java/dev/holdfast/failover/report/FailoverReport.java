@@ -1,7 +1,7 @@
 package dev.holdfast.failover.report;
 
-import dev.holdfast.failover.consistency.CheckResult;
-import dev.holdfast.failover.consistency.Findings;
+import dev.holdfast.failover.consistency.ConsistencyCheckResult;
+import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.consistency.MemberState;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
@@ -14,26 +14,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * One failover, switchover or activation of a spare, as the journal has it.
+ * The report of one failover, switchover or spare activation, derived from the journal.
  *
- * @param id the cluster and the epoch in which it began, such as {@code orders-failover-2}
- * @param kind AUTOMATIC_FAILOVER, MANUAL_FAILOVER, SWITCHOVER or SPARE_ACTIVATION, as it was begun
- * @param operation its kind and why it was begun
+ * @param id the cluster and the epoch in which it started, such as {@code orders-failover-2}
+ * @param kind AUTOMATIC_FAILOVER, MANUAL_FAILOVER, SWITCHOVER or SPARE_ACTIVATION, as of its start
+ * @param operation its kind and cause
  * @param startedBy an operator, or failover-service
- * @param allowDataLoss why an operator allowed it to lose data, which it need not have done; empty when nobody did
- * @param former the primary before; of a spare's activation the node whose place it takes, empty when it is nobody's in particular
- * @param primary the one after, or the spare; empty while there is none, and when it was given up
- * @param attempts how often candidates were sought; more than one when a promotion failed
- * @param suspectedAt when a quorum of observers, or the primary's agent, had noticed the loss; empty for what an operator asked
- *     for
- * @param loss what was lost, in words: nothing; or a bound, until the former primary is back
- * @param lost what was lost with each former primary, as far as that is known; empty when nothing could be
- * @param rejoined former primaries that are back, the first first; or the node whose place a spare took
- * @param verification what was found out after the promotion; empty until then
- * @param phases how long each took, in the order in which they came
- * @param outage from the last time at which the primary was known to accept writes, or from the operator's request, to the
- *     first verified write on the new primary; empty until then, and of a spare's activation, during which other nodes serve
- * @param revisions the journal's events about it
+ * @param allowDataLoss the operator's reason for allowing data loss, whether or not any occurred; empty if it was not
+ *     allowed
+ * @param formerPrimary the previous primary; for a spare activation, the replaced node, or empty if there is no specific one
+ * @param primary the new primary or the spare; empty while there is none, or if the failover was aborted
+ * @param attempts the number of candidate selections; more than one if a promotion failed
+ * @param suspectedAt when a quorum of observers or the primary's agent detected the failure; empty for an operator
+ *     request
+ * @param dataLossSummary a summary of the data loss; an estimate until the former primary returns
+ * @param dataLoss the measured data loss of each former primary; empty if no loss was possible
+ * @param rejoined the former primaries that have rejoined, in order, or the node that a spare replaced
+ * @param verification the results of the checks after the promotion; empty until then
+ * @param phases the phases and their durations, in chronological order
+ * @param outage the time from the last known write availability, or from the operator's request, to the first verified
+ *     write on the new primary; empty until then, and for a spare activation, during which other nodes keep serving
+ * @param revisions the revisions of its journal events
  */
 public record FailoverReport(
         String id,
@@ -43,62 +44,62 @@ public record FailoverReport(
         String operation,
         String startedBy,
         Optional<String> allowDataLoss,
-        Optional<NodeId> former,
+        Optional<NodeId> formerPrimary,
         Optional<NodeId> primary,
         int attempts,
         Optional<Instant> suspectedAt,
         Instant startedAt,
         Optional<Instant> endedAt,
-        Optional<String> loss,
-        List<Lost> lost,
-        List<Rejoined> rejoined,
+        Optional<String> dataLossSummary,
+        List<DataLoss> dataLoss,
+        List<RejoinedNode> rejoined,
         Optional<Verification> verification,
         List<Phase> phases,
         Optional<Duration> outage,
         List<Long> revisions) {
 
     public FailoverReport {
-        lost = List.copyOf(lost);
+        dataLoss = List.copyOf(dataLoss);
         rejoined = List.copyOf(rejoined);
         phases = List.copyOf(phases);
         revisions = List.copyOf(revisions);
     }
 
-    /** With what was lost with one more former primary. */
-    FailoverReport losing(Lost found) {
-        List<Lost> all = new ArrayList<>(lost);
+    /** Adds the data loss of another former primary. */
+    FailoverReport withDataLoss(DataLoss found) {
+        List<DataLoss> all = new ArrayList<>(dataLoss);
         all.add(found);
         return with(
                 state,
-                Optional.of(all.stream().map(Lost::told).collect(Collectors.joining("; "))),
+                Optional.of(all.stream().map(DataLoss::message).collect(Collectors.joining("; "))),
                 all,
                 rejoined,
                 verification);
     }
 
-    /** With one more former primary that is back. */
-    FailoverReport rejoining(Rejoined back) {
-        List<Rejoined> all = new ArrayList<>(rejoined);
-        all.add(back);
-        return with(state, loss, lost, all, verification);
+    /** Adds another former primary that has rejoined. */
+    FailoverReport withRejoined(RejoinedNode node) {
+        List<RejoinedNode> all = new ArrayList<>(rejoined);
+        all.add(node);
+        return with(state, dataLossSummary, dataLoss, all, verification);
     }
 
-    /** With what was found when the cluster was looked through. */
-    FailoverReport finding(Findings found, Instant at) {
-        Write write = verification.map(Verification::write).orElse(Write.VERIFIED);
+    /** Adds the findings of the consistency check. */
+    FailoverReport withFindings(ConsistencyFindings found, Instant at) {
+        WriteStatus write = verification.map(Verification::write).orElse(WriteStatus.VERIFIED);
         return with(
-                state == State.COMPLETED && found.callForALook() ? State.IN_DOUBT : state,
-                loss,
-                lost,
+                state == State.COMPLETED && found.needsAttention() ? State.CONSISTENCY_CHECK_FAILED : state,
+                dataLossSummary,
+                dataLoss,
                 rejoined,
                 Optional.of(new Verification(write, Optional.of(at), found.members(), found.checks())));
     }
 
     private FailoverReport with(
             State newState,
-            Optional<String> newLoss,
-            List<Lost> allLost,
-            List<Rejoined> allRejoined,
+            Optional<String> newSummary,
+            List<DataLoss> allDataLoss,
+            List<RejoinedNode> allRejoined,
             Optional<Verification> newVerification) {
         return new FailoverReport(
                 id,
@@ -108,14 +109,14 @@ public record FailoverReport(
                 operation,
                 startedBy,
                 allowDataLoss,
-                former,
+                formerPrimary,
                 primary,
                 attempts,
                 suspectedAt,
                 startedAt,
                 endedAt,
-                newLoss,
-                allLost,
+                newSummary,
+                allDataLoss,
                 allRejoined,
                 newVerification,
                 phases,
@@ -123,86 +124,92 @@ public record FailoverReport(
                 revisions);
     }
 
-    /** The epoch in which it began. */
-    long beganIn() {
+    /** Returns the epoch in which the failover started. */
+    long startEpoch() {
         return Long.parseLong(id.substring(id.lastIndexOf('-') + 1));
     }
 
-    /** The first revision about it, which no other failover has. */
-    Revision began() {
+    /** Returns the revision of the first event, which is unique to this failover. */
+    Revision firstRevision() {
         return new Revision(revisions.getFirst());
     }
 
-    /** The newest revision about it. */
-    Revision newest() {
+    /** Returns the revision of the latest event. */
+    Revision lastRevision() {
         return new Revision(revisions.getLast());
     }
 
-    /** How it stands. */
+    /** The state of a failover. */
     public enum State {
         RUNNING,
-        /** It waits for an operator, or for what it lacks. */
+        /** Waiting for an operator or for a precondition. */
         BLOCKED,
         COMPLETED,
-        /** Completed, and a declared check of consistency has shown a difference, or could not be run. */
-        IN_DOUBT,
-        /** Writes were acknowledged again, and the new primary was suspected before every node had recovered. */
+        /** Completed, but a declared consistency check found a difference or could not be run. */
+        CONSISTENCY_CHECK_FAILED,
+        /** Writes had resumed, but the new primary was suspected before every node had recovered. */
         INTERRUPTED,
         CANCELLED,
-        GIVEN_UP
+        ABORTED
     }
 
     /**
-     * What the successor lacks of a former primary's log, found out when that came back.
+     * The WAL of a former primary that the new primary lacks, measured when the former primary returned.
      *
-     * @param bytes of the log; empty when it could not be found out
-     * @param transactions that were committed there, whether or not their clients heard of it; empty likewise
-     * @param kept the folder on that node that still has them, as long as its agent keeps it
-     * @param told the same in words
-     * @param revision of the event that tells it
+     * @param bytes bytes of lost WAL; empty if unknown
+     * @param transactions transactions committed in that WAL, whether or not clients were notified; empty if unknown
+     * @param retainedDirectory the directory on the node that still has the data, for as long as the agent retains it
+     * @param message a human-readable description
+     * @param revision the revision of the event that reported the loss
      */
-    public record Lost(
+    public record DataLoss(
             NodeId node,
             Optional<Long> bytes,
             Optional<Long> transactions,
-            Optional<String> kept,
+            Optional<String> retainedDirectory,
             Instant foundAt,
-            String told,
+            String message,
             long revision) {}
 
     /**
-     * A former primary that follows its successor.
+     * A former primary that now follows the new primary.
      *
-     * @param how it streams on from where it was, was rewound, or was cloned and why
-     * @param bytes of its log that the successor lacks; empty when that could not be read
-     * @param transactions that were committed there; where nothing was lost, no standby had acknowledged them
-     * @param kept the folder on that node that still has its old data, as long as its agent keeps it
+     * @param rejoinMethod whether it resumed streaming, was rewound, or was cloned and why
+     * @param bytes bytes of its WAL that the new primary lacks; empty if the WAL could not be read
+     * @param transactions transactions committed in that WAL; in a lossless failover, no standby had acknowledged them
+     * @param retainedDirectory the directory on the node that still has its old data, for as long as the agent retains it
      */
-    public record Rejoined(
+    public record RejoinedNode(
             NodeId node,
-            String how,
+            String rejoinMethod,
             Optional<Long> bytes,
             Optional<Long> transactions,
-            Optional<String> kept,
+            Optional<String> retainedDirectory,
             Instant at) {}
 
-    /** Whether the new primary takes writes. */
-    public enum Write {
-        /** A row was written through it, acknowledged and read back; of a webhook cluster its service has said as much. */
+    /** Whether the new primary accepts writes. */
+    public enum WriteStatus {
+        /**
+         * A test row was written, acknowledged and read back, or the service of a webhook cluster confirmed that writes
+         * work.
+         */
         VERIFIED,
         FAILED
     }
 
     /**
-     * What was found out after the promotion.
+     * The results of the checks after the promotion.
      *
-     * @param checkedAt when the cluster was looked through, which is when every node that answers followed, or earlier when a
-     *     check has failed; empty until then
-     * @param members how each node was; empty until then
-     * @param checks what those that the cluster declares have shown; empty until then
+     * @param checkedAt when the cluster was checked: once every reachable node was following, or earlier if a check
+     *     failed; empty until then
+     * @param members the state of each node; empty until then
+     * @param checks the results of the declared consistency checks; empty until then
      */
     public record Verification(
-            Write write, Optional<Instant> checkedAt, List<MemberState> members, List<CheckResult> checks) {
+            WriteStatus write,
+            Optional<Instant> checkedAt,
+            List<MemberState> members,
+            List<ConsistencyCheckResult> checks) {
 
         public Verification {
             members = List.copyOf(members);
@@ -211,10 +218,10 @@ public record FailoverReport(
     }
 
     /**
-     * A part of it.
+     * One phase of a failover.
      *
      * @param name detect, fence, promote, route, verify or recover
-     * @param took from this part's first event to the next part's
+     * @param duration time from the first event of this phase to that of the next
      */
-    public record Phase(String name, Instant began, Optional<Duration> took) {}
+    public record Phase(String name, Instant startedAt, Optional<Duration> duration) {}
 }

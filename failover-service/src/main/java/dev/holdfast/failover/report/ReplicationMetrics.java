@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Shows how far the standbys of clusters that are kept here are behind. Used by one thread. */
+/** Exports the replication lag of the clusters that this replica owns. Not thread-safe. */
 final class ReplicationMetrics {
 
     private final MeterRegistry registry;
@@ -21,17 +21,21 @@ final class ReplicationMetrics {
         this.registry = registry;
     }
 
-    /** @param bytes by node; there is no series of one that is missing */
-    void lag(ClusterState.Members members, Map<NodeId, Long> bytes) {
+    /**
+     * Replaces the cluster's lag series.
+     *
+     * @param bytes the lag of each node; a missing node gets no series
+     */
+    void updateLag(ClusterState.ClusterSnapshot clusterSnapshot, Map<NodeId, Long> bytes) {
         lags.computeIfAbsent(
-                        members.cluster().id(),
+                        clusterSnapshot.cluster().id(),
                         cluster -> MultiGauge.builder("holdfast.replication.lag")
-                                .description("Bytes of the log that a standby has not yet on disk")
+                                .description("Bytes of WAL that a standby has not yet flushed")
                                 .baseUnit("bytes")
                                 .tag("cluster", cluster.value())
                                 .register(registry))
                 .register(
-                        members.nodes().stream()
+                        clusterSnapshot.nodes().stream()
                                 .filter(node -> bytes.containsKey(node.id()))
                                 .<MultiGauge.Row<?>>map(node -> MultiGauge.Row.of(
                                         Tags.of(
@@ -42,7 +46,7 @@ final class ReplicationMetrics {
                         true);
     }
 
-    void leaves(ClusterId cluster) {
+    void remove(ClusterId cluster) {
         Optional.ofNullable(lags.remove(cluster)).ifPresent(lag -> lag.register(List.of(), true));
     }
 }

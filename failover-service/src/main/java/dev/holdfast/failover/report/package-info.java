@@ -1,4 +1,4 @@
-/** Tells past and running failovers from the journal. */
+/** Builds reports and metrics for past and running failovers from the journal. */
 @NullMarked
 package dev.holdfast.failover.report;
 

@@ -9,24 +9,24 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@link OperationRunner} on one thread, at every change of the store and at every tick. */
+/** Runs the {@link OperationReconciler} on one thread, on every store change and every tick. */
 public final class OperationLoop implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(OperationLoop.class);
 
-    /** With nothing running, only a lost notification has to be made up for. */
+    /** When no operation is active, polling only has to cover a lost notification. */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
     private final ClusterStateStore store;
-    private final OperationRunner runner;
-    private final RunnerTimings timings;
+    private final OperationReconciler reconciler;
+    private final OperationTimings timings;
     private final Thread thread;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     public OperationLoop(
-            ClusterStateStore store, OperationRunner runner, RunnerTimings timings, ThreadFactory threads) {
+            ClusterStateStore store, OperationReconciler reconciler, OperationTimings timings, ThreadFactory threads) {
         this.store = store;
-        this.runner = runner;
+        this.reconciler = reconciler;
         this.timings = timings;
         this.thread = threads.newThread(this::run);
     }
@@ -35,35 +35,35 @@ public final class OperationLoop implements AutoCloseable {
         thread.start();
     }
 
-    /** Ends the loop and gives the operations to the other replicas. */
+    /** Stops the loop and releases its operations to the other replicas. */
     @Override
     public void close() {
         closed.countDown();
-        LoopEnd.await(thread);
+        LoopShutdown.interruptAndJoin(thread);
     }
 
     private void run() {
-        Revision seen = Revision.NONE;
-        boolean inContact = true;
+        Revision lastRevision = Revision.NONE;
+        boolean storeReachable = true;
         while (closed.getCount() > 0) {
             try {
-                boolean active = runner.sweep();
-                inContact = true;
-                seen = store.awaitChangeAfter(seen, active ? timings.tickInterval() : IDLE_INTERVAL);
+                boolean active = reconciler.reconcile();
+                storeReachable = true;
+                lastRevision = store.awaitChangeAfter(lastRevision, active ? timings.tickInterval() : IDLE_INTERVAL);
             } catch (InterruptedException e) {
                 break;
             } catch (RuntimeException e) {
-                if (inContact && closed.getCount() > 0) {
-                    log.warn("operations stand still until they can be read again", e);
+                if (storeReachable && closed.getCount() > 0) {
+                    log.warn("operations are suspended until they can be read from the store again", e);
                 }
-                inContact = false;
-                pause();
+                storeReachable = false;
+                backOff();
             }
         }
-        LoopEnd.giveBack(runner::release);
+        LoopShutdown.releaseLeases(reconciler::releaseLeases);
     }
 
-    private void pause() {
+    private void backOff() {
         try {
             closed.await(timings.retryDelay().toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.runner;
 
-import dev.holdfast.failover.operation.Decision;
-import dev.holdfast.failover.operation.Evidence.RestartAnswer;
+import dev.holdfast.failover.operation.OperationDecision;
+import dev.holdfast.failover.operation.OperationObservations.RestartResult;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationStep;
 import io.micrometer.core.instrument.Counter;
@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts and times of operations. */
+/** Operation metrics. */
 public final class OperationMetrics {
 
     private final MeterRegistry registry;
@@ -21,64 +21,64 @@ public final class OperationMetrics {
     public OperationMetrics(MeterRegistry registry) {
         this.registry = registry;
         Gauge.builder("holdfast.operations.running", running, AtomicInteger::get)
-                .description("Operations that this replica runs")
+                .description("Operations running on this replica")
                 .register(registry);
     }
 
-    void running(int operations) {
+    void setRunning(int operations) {
         running.set(operations);
     }
 
-    /** Notes what was stored. */
-    void stored(Decision decision) {
-        for (Decision.Taken taken : decision.taken()) {
-            switch (taken) {
-                case Decision.StepMoved moved -> ended(moved.after());
-                case Decision.OperationMoved moved -> ended(moved.after());
+    /** Records the metrics for a stored decision. */
+    void recordDecision(OperationDecision decision) {
+        for (OperationDecision.AppliedTransition applied : decision.transitions()) {
+            switch (applied) {
+                case OperationDecision.StepChanged changed -> recordFinished(changed.after());
+                case OperationDecision.OperationChanged changed -> recordFinished(changed.after());
             }
         }
     }
 
-    void ended(Operation operation) {
+    void recordFinished(Operation operation) {
         if (operation.state().isFinal()) {
             Counter.builder("holdfast.operations")
-                    .description("Operations that have ended")
-                    .tag("type", written(operation.type()))
-                    .tag("state", written(operation.state()))
+                    .description("Finished operations")
+                    .tag("type", tagValue(operation.type()))
+                    .tag("state", tagValue(operation.state()))
                     .register(registry)
                     .increment();
         }
     }
 
-    private void ended(OperationStep step) {
+    private void recordFinished(OperationStep step) {
         step.startedAt()
                 .ifPresent(start -> step.endedAt()
                         .ifPresent(end -> Timer.builder("holdfast.operations.step.duration")
-                                .description("Steps that were begun, to their end")
+                                .description("Duration of steps that started and finished")
                                 .tag("step", step.kind())
-                                .tag("state", written(step.state()))
+                                .tag("state", tagValue(step.state()))
                                 .register(registry)
                                 .record(Duration.between(start, end))));
     }
 
-    void answered(RestartAnswer answer) {
-        switch (answer) {
-            case RestartAnswer.Done done -> {}
-            case RestartAnswer.Begun begun -> {}
-            case RestartAnswer.Refused refused -> hookFailed("refused");
-            case RestartAnswer.Unclear unclear -> hookFailed("unclear");
+    void recordRestartResult(RestartResult result) {
+        switch (result) {
+            case RestartResult.Completed completed -> {}
+            case RestartResult.InProgress inProgress -> {}
+            case RestartResult.Rejected rejected -> recordHookFailure("rejected");
+            case RestartResult.Unknown unknown -> recordHookFailure("unknown");
         }
     }
 
-    private void hookFailed(String outcome) {
+    private void recordHookFailure(String outcome) {
         Counter.builder("holdfast.operations.restart.hook.failures")
-                .description("Calls of restart hooks that brought no restart")
+                .description("Restart hook calls that were rejected or had an unknown outcome")
                 .tag("outcome", outcome)
                 .register(registry)
                 .increment();
     }
 
-    private static String written(Enum<?> value) {
+    private static String tagValue(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 }

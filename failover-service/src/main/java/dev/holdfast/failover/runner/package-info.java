@@ -1,4 +1,4 @@
-/** Carries operations out: persists each decision, acts, and learns what came of it. */
+/** Runs operations: persists each decision, performs its actions and collects their results. */
 @NullMarked
 package dev.holdfast.failover.runner;
 

@@ -4,8 +4,8 @@ import dev.holdfast.failover.spare.SpareSnapshot.Member;
 import dev.holdfast.failover.spare.SpareSnapshot.State;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterSpares.Activation;
-import dev.holdfast.model.replication.SpareWork.Step;
-import dev.holdfast.model.replication.SpareWork.Takeover;
+import dev.holdfast.model.replication.PendingSpareWork.Step;
+import dev.holdfast.model.replication.PendingSpareWork.Takeover;
 import dev.holdfast.model.topology.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -18,22 +18,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which spares of an N+1 cluster take traffic: as many as nodes are lacking, at once, and each until the nodes that
- * came back have been healthy for a while. Only a spare that is healthy by a quorum's decision is activated, and UNKNOWN moves
- * nothing.
+ * Decides which spares of an N+1 cluster serve traffic. One spare is activated immediately for each missing node, and
+ * remains active until the recovered nodes have been healthy for the stabilization period. Only spares with a healthy
+ * quorum verdict are activated, and an UNKNOWN verdict changes nothing.
  */
 final class SpareDecider {
 
     private final SpareSnapshot snapshot;
     private final Map<NodeId, Member> spares;
-    private final SpareDraft draft;
+    private final SpareDecisionBuilder builder;
 
     private SpareDecider(SpareSnapshot snapshot) {
         this.snapshot = snapshot;
         this.spares = snapshot.members().stream()
                 .filter(Member::spare)
                 .collect(Collectors.toMap(Member::id, Function.identity()));
-        this.draft = new SpareDraft(snapshot);
+        this.builder = new SpareDecisionBuilder(snapshot);
     }
 
     static SpareDecision decide(SpareSnapshot snapshot) {
@@ -41,137 +41,148 @@ final class SpareDecider {
     }
 
     private SpareDecision decide() {
-        // What has begun is brought to its end, also while paused.
-        draft.takeBack();
-        for (Takeover takeover : draft.takeovers()) {
-            obstacle(takeover).ifPresentOrElse(why -> draft.giveUp(takeover, why), () -> draft.goOn(takeover));
+        // Work in progress is completed even while paused.
+        builder.completeRejoins();
+        for (Takeover takeover : builder.takeovers()) {
+            abortReason(takeover)
+                    .ifPresentOrElse(reason -> builder.abort(takeover, reason), () -> builder.advance(takeover));
         }
-        return draft.decision(snapshot.paused() ? snapshot.stored().lacking() : fill());
+        return builder.build(snapshot.paused() ? snapshot.stored().shortfall() : reconcileCapacity());
     }
 
-    /** Why there is no sense in going on with it; empty when there is. */
-    private Optional<String> obstacle(Takeover takeover) {
+    /** Returns why the takeover should be aborted, or empty if it should continue. */
+    private Optional<String> abortReason(Takeover takeover) {
         if (!spares.containsKey(takeover.spare())) {
-            return Optional.of("it is not declared as a spare any more");
+            return Optional.of("it is no longer declared as a spare");
         }
-        Optional<Member> lost = takeover.lost().flatMap(snapshot::member);
-        if (lost.filter(SpareDecider::isBack).isPresent()) {
-            return Optional.of(lost.get().id() + " is back");
+        Optional<Member> replacedNode = takeover.replacedNode().flatMap(snapshot::member);
+        if (replacedNode.filter(SpareDecider::hasRecovered).isPresent()) {
+            return Optional.of(replacedNode.get().id() + " has recovered");
         }
         return takeover.step() == Step.FENCING && !isServing(takeover.spare())
-                ? Optional.of("it is unhealthy or out of service itself")
+                ? Optional.of("it is unhealthy or out of service")
                 : Optional.empty();
     }
 
-    /** A regular node needs no stand-in while it joins; a spare that is active and joins anew does. */
-    private static boolean isBack(Member lost) {
-        return lost.spare() ? lost.isServing() : lost.state() != State.AWAY;
+    /** A regular node needs no replacement while it is joining, but an active spare that is rejoining does. */
+    private static boolean hasRecovered(Member replacedNode) {
+        return replacedNode.spare() ? replacedNode.isServing() : replacedNode.state() != State.UNAVAILABLE;
     }
 
-    /** Has as many spares take traffic as are needed, and returns how many are lacking in spite of that. */
-    private int fill() {
-        draft.active().stream()
+    /** Activates and releases spares as needed, and returns the remaining shortfall. */
+    private int reconcileCapacity() {
+        builder.active().stream()
                 .filter(activation -> !spares.containsKey(activation.spare()))
-                .forEach(activation -> draft.release(activation, "it is not declared as a spare any more"));
-        int needed = Math.max(0, snapshot.required() - regular(member -> member.state() != State.AWAY));
-        int coming = serving() + about(this::isPromising);
+                .forEach(activation -> builder.release(activation, "it is no longer declared as a spare"));
+        int needed =
+                Math.max(0, snapshot.required() - countRegularNodes(member -> member.state() != State.UNAVAILABLE));
+        int expected = countServingSpares() + countTakeovers(this::isViable);
         for (Member spare : candidates()) {
-            if (coming < needed) {
-                draft.call(spare.id(), vacancy(), cause());
-                coming++;
+            if (expected < needed) {
+                builder.startTakeover(spare.id(), nextNodeToReplace(), activationReason());
+                expected++;
             }
         }
-        release(needed);
-        int lacking = Math.max(0, needed - serving() - about(takeover -> isPromising(takeover) && isInTime(takeover)));
-        tellLacking(lacking);
-        return lacking;
+        releaseSurplus(needed);
+        int shortfall = Math.max(
+                0,
+                needed
+                        - countServingSpares()
+                        - countTakeovers(takeover -> isViable(takeover) && isUnblocked(takeover)));
+        reportShortfall(shortfall);
+        return shortfall;
     }
 
-    /** The longest active stay; those that don't serve themselves go as soon as enough others do. */
-    private void release(int needed) {
-        int stable = regular(member -> member.isStable(snapshot.now(), snapshot.stabilisation()));
-        int kept = Math.max(needed, snapshot.required() - stable);
-        int serving = serving();
-        for (Activation activation : draft.active().reversed()) {
+    /**
+     * Releases surplus spares, most recently activated first. A spare that is not serving is released as soon as enough
+     * others are.
+     */
+    private void releaseSurplus(int needed) {
+        int stable = countRegularNodes(member -> member.isStable(snapshot.now(), snapshot.stabilization()));
+        int retained = Math.max(needed, snapshot.required() - stable);
+        int serving = countServingSpares();
+        for (Activation activation : builder.active().reversed()) {
             boolean serves = isServing(activation.spare());
-            if (serves && serving > kept) {
+            if (serves && serving > retained) {
                 serving--;
-                draft.release(activation, "enough other nodes have been healthy for long enough");
+                builder.release(activation, "enough other nodes have been healthy for the stabilization period");
             } else if (!serves && serving >= needed) {
-                draft.release(activation, "it is unhealthy or out of service itself");
+                builder.release(activation, "it is unhealthy or out of service");
             }
         }
         if (serving >= needed) {
-            draft.takeovers().forEach(takeover -> draft.giveUp(takeover, "enough nodes take traffic"));
+            builder.takeovers().forEach(takeover -> builder.abort(takeover, "enough nodes are serving traffic"));
         }
     }
 
-    private void tellLacking(int now) {
-        int before = snapshot.stored().lacking();
+    private void reportShortfall(int shortfall) {
+        int before = snapshot.stored().shortfall();
         int required = snapshot.required();
-        if (now > 0 && now != before) {
-            draft.tell(
+        if (shortfall > 0 && shortfall != before) {
+            builder.addEvent(
                     EventType.SPARES_EXHAUSTED,
-                    now + " of " + required + " nodes are lacking, and no spare is left that could take traffic");
-        } else if (now == 0 && before > 0) {
-            draft.tell(EventType.SPARES_SUFFICIENT, "all " + required + " nodes take traffic again");
+                    shortfall + " of " + required + " required nodes are missing, and no spare is available");
+        } else if (shortfall == 0 && before > 0) {
+            builder.addEvent(
+                    EventType.SPARES_SUFFICIENT, "All " + required + " required nodes are serving traffic again");
         }
     }
 
     private List<Member> candidates() {
-        Set<NodeId> called = Stream.concat(
-                        draft.active().stream().map(Activation::spare),
-                        draft.takeovers().stream().map(Takeover::spare))
+        Set<NodeId> assigned = Stream.concat(
+                        builder.active().stream().map(Activation::spare),
+                        builder.takeovers().stream().map(Takeover::spare))
                 .collect(Collectors.toSet());
         return spares.values().stream()
-                .filter(spare -> spare.isServing() && !called.contains(spare.id()))
+                .filter(spare -> spare.isServing() && !assigned.contains(spare.id()))
                 .sorted(Comparator.comparingInt(Member::priority).reversed().thenComparing(Member::id))
                 .toList();
     }
 
     /**
-     * Whose place the next spare takes: an active spare's that has failed, or a node's that is away and that nobody stands in for.
-     * Empty when fewer nodes are declared than are required.
+     * Returns the node that the next spare replaces: a failed active spare, or an unavailable node without a
+     * replacement. Empty if fewer nodes are declared than required.
      */
-    private Optional<NodeId> vacancy() {
-        List<Activation> active = draft.active();
+    private Optional<NodeId> nextNodeToReplace() {
+        List<Activation> active = builder.active();
         Set<NodeId> replaced = Stream.concat(
-                        active.stream().map(Activation::lost),
-                        draft.takeovers().stream().filter(this::isPromising).map(Takeover::lost))
+                        active.stream().map(Activation::replacedNode),
+                        builder.takeovers().stream().filter(this::isViable).map(Takeover::replacedNode))
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
-        return Stream.concat(active.stream().map(Activation::spare).filter(spare -> !isServing(spare)), away())
+        return Stream.concat(
+                        active.stream().map(Activation::spare).filter(spare -> !isServing(spare)), unavailableNodes())
                 .filter(node -> !replaced.contains(node))
                 .findFirst();
     }
 
-    private String cause() {
-        return "of " + snapshot.required() + " nodes that are required, "
-                + away().map(NodeId::value).toList() + " are unhealthy or out of service";
+    private String activationReason() {
+        return snapshot.required() + " nodes are required; unhealthy or out of service: "
+                + unavailableNodes().map(NodeId::value).toList();
     }
 
-    private Stream<NodeId> away() {
+    private Stream<NodeId> unavailableNodes() {
         return snapshot.members().stream()
-                .filter(member -> !member.spare() && member.state() == State.AWAY)
+                .filter(member -> !member.spare() && member.state() == State.UNAVAILABLE)
                 .map(Member::id);
     }
 
-    private int serving() {
-        return (int) draft.active().stream()
+    private int countServingSpares() {
+        return (int) builder.active().stream()
                 .filter(activation -> isServing(activation.spare()))
                 .count();
     }
 
-    private int about(Predicate<Takeover> which) {
-        return (int) draft.takeovers().stream().filter(which).count();
+    private int countTakeovers(Predicate<Takeover> filter) {
+        return (int) builder.takeovers().stream().filter(filter).count();
     }
 
-    /** Whether another spare would do no better: none takes the place of a node that can't be fenced. */
-    private boolean isPromising(Takeover takeover) {
-        return isServing(takeover.spare()) && (takeover.step() == Step.FENCING || isInTime(takeover));
+    /** Returns whether another spare would do no better. No spare can replace a node that cannot be fenced. */
+    private boolean isViable(Takeover takeover) {
+        return isServing(takeover.spare()) && (takeover.step() == Step.FENCING || isUnblocked(takeover));
     }
 
-    private static boolean isInTime(Takeover takeover) {
+    private static boolean isUnblocked(Takeover takeover) {
         return takeover.blocked().isEmpty();
     }
 
@@ -179,10 +190,10 @@ final class SpareDecider {
         return Optional.ofNullable(spares.get(spare)).filter(Member::isServing).isPresent();
     }
 
-    private int regular(Predicate<Member> which) {
+    private int countRegularNodes(Predicate<Member> filter) {
         return (int) snapshot.members().stream()
                 .filter(member -> !member.spare())
-                .filter(which)
+                .filter(filter)
                 .count();
     }
 }

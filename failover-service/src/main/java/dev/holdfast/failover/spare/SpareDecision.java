@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which spares take traffic from now on, and what the service has to do for others to.
+ * The spares to be active, and the work that the managed service must do to activate others.
  *
- * @param next to be stored; its version is that of what was decided on
- * @param events journaled with it, which explain it
+ * @param next the state to store, with the version that the decision was based on
+ * @param events the explanatory events to record with it
  */
 record SpareDecision(ClusterSpares next, List<Event> events) {
 
@@ -20,17 +20,19 @@ record SpareDecision(ClusterSpares next, List<Event> events) {
     }
 
     /**
-     * @param node whom it is about; empty for the whole cluster
-     * @param evidence besides that of the decision
+     * An event to record.
+     *
+     * @param node the affected node; empty for the whole cluster
+     * @param evidence details in addition to those of the decision
      */
-    record Event(EventType type, Optional<NodeId> node, String text, Map<String, String> evidence) {
+    record Event(EventType type, Optional<NodeId> node, String message, Map<String, String> evidence) {
 
         Event {
             evidence = Map.copyOf(evidence);
         }
     }
 
-    boolean changes() {
+    boolean hasChanges() {
         return !events.isEmpty();
     }
 }

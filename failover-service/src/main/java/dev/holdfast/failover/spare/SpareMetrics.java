@@ -12,48 +12,49 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts what is decided about spares here, and shows where nodes are lacking. Used by one thread. */
+/** Metrics for this replica's spare decisions and for node shortfalls. Not thread-safe. */
 public final class SpareMetrics {
 
     private final MeterRegistry registry;
-    private final Map<ClusterId, Lacking> lacking = new HashMap<>();
+    private final Map<ClusterId, ShortfallGauge> shortfalls = new HashMap<>();
 
-    private record Lacking(AtomicInteger nodes, Gauge gauge) {}
+    private record ShortfallGauge(AtomicInteger nodes, Gauge gauge) {}
 
     public SpareMetrics(MeterRegistry registry) {
         this.registry = registry;
     }
 
-    /** There are these N+1 clusters, and no others. */
-    void keepOnly(Set<ClusterId> clusters) {
-        lacking.entrySet().removeIf(known -> {
-            boolean gone = !clusters.contains(known.getKey());
-            if (gone) {
-                registry.remove(known.getValue().gauge());
+    /** Removes the gauges of all clusters except the given N+1 clusters. */
+    void retainClusters(Set<ClusterId> clusters) {
+        shortfalls.entrySet().removeIf(entry -> {
+            boolean removed = !clusters.contains(entry.getKey());
+            if (removed) {
+                registry.remove(entry.getValue().gauge());
             }
-            return gone;
+            return removed;
         });
     }
 
-    void shows(ClusterId cluster, Optional<ClusterSpares> spares) {
-        lacking.computeIfAbsent(cluster, this::begin)
+    void updateShortfall(ClusterId cluster, Optional<ClusterSpares> spares) {
+        shortfalls
+                .computeIfAbsent(cluster, this::registerGauge)
                 .nodes()
-                .set(spares.map(ClusterSpares::lacking).orElse(0));
+                .set(spares.map(ClusterSpares::shortfall).orElse(0));
     }
 
-    private Lacking begin(ClusterId cluster) {
+    private ShortfallGauge registerGauge(ClusterId cluster) {
         AtomicInteger nodes = new AtomicInteger();
-        return new Lacking(
+        return new ShortfallGauge(
                 nodes,
-                Gauge.builder("holdfast.spares.lacking", nodes, AtomicInteger::get)
-                        .description("Nodes that an N+1 cluster lacks, and no spare is left for")
+                Gauge.builder("holdfast.spares.shortfall", nodes, AtomicInteger::get)
+                        .description("Missing nodes of an N+1 cluster for which no spare is available")
                         .tag("cluster", cluster.value())
                         .register(registry));
     }
 
-    void decided(ClusterId cluster, SpareDecision.Event event) {
+    void recordDecision(ClusterId cluster, SpareDecision.Event event) {
         Counter.builder("holdfast.spares.decisions")
-                .description("What was decided about the spares of an N+1 cluster")
+                .description("Decisions about the spares of an N+1 cluster")
                 .tag("cluster", cluster.value())
                 .tag("event", event.type().name().toLowerCase(Locale.ROOT))
                 .register(registry)

@@ -1,13 +1,13 @@
 package dev.holdfast.failover.spare;
 
-import dev.holdfast.failover.webhook.HookAction;
-import dev.holdfast.failover.webhook.ServiceCalls.Answer;
+import dev.holdfast.failover.webhook.WebhookAction;
+import dev.holdfast.failover.webhook.WebhookClient.Response;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.SpareWork;
-import dev.holdfast.model.replication.SpareWork.Rejoin;
-import dev.holdfast.model.replication.SpareWork.Step;
-import dev.holdfast.model.replication.SpareWork.Takeover;
+import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.replication.PendingSpareWork.Rejoin;
+import dev.holdfast.model.replication.PendingSpareWork.Step;
+import dev.holdfast.model.replication.PendingSpareWork.Takeover;
 import dev.holdfast.model.replication.WebhookSettings;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
@@ -25,36 +25,37 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Every fact that a decision on a cluster's spares rests on.
+ * All inputs of a decision on a cluster's spares.
  *
- * @param now by the store's clock
- * @param required how many nodes have to take traffic
- * @param stabilisation how long a node that came back has to be healthy before a spare is released for it
- * @param paused nothing begins by itself, here or anywhere
- * @param service what is known of whom webhooks ask
+ * @param now the time by the store's clock
+ * @param required the number of nodes that must serve traffic
+ * @param stabilization how long a recovered node must be healthy before its spare is released
+ * @param paused whether automatic activation is paused, for this cluster or globally
+ * @param service the state of the service that webhooks control
  */
 record SpareSnapshot(
         Instant now,
         int required,
-        Duration stabilisation,
+        Duration stabilization,
         List<Member> members,
         ClusterSpares stored,
         boolean paused,
-        Service service) {
+        ManagedService service) {
 
-    /** A node that was deleted is declared again within days, if ever: a machine that has to be replaced takes so long. */
-    private static final Duration LONGEST_ABSENCE = Duration.ofDays(7);
+    /** A deleted node is redeclared within days, if at all, because replacing a machine can take that long. */
+    private static final Duration MAX_ABSENCE = Duration.ofDays(7);
 
     SpareSnapshot {
         members = List.copyOf(members);
     }
 
     /**
-     * A node as far as spares are concerned.
+     * The state of a node that is relevant to spare decisions.
      *
-     * @param priority the higher, the rather it is activated
-     * @param inService no operator took it out of service; that its region is off doesn't count, for Holdfast turns regions off too
-     * @param unhealthy by the last decision of a quorum, or it was and hasn't joined again
+     * @param priority spares with a higher priority are activated first
+     * @param inService whether no operator took it out of service; a region that is off does not count, because
+     *     Holdfast also turns regions off
+     * @param unhealthy whether the last quorum verdict is unhealthy, or the node was unhealthy and has not rejoined
      */
     record Member(
             NodeId id,
@@ -69,160 +70,164 @@ record SpareSnapshot(
             return state == State.SERVING;
         }
 
-        /** Whether it serves, and has been healthy for so long. */
-        boolean isStable(Instant now, Duration stabilisation) {
+        /** Returns whether the node is serving and has been healthy for the given period. */
+        boolean isStable(Instant now, Duration stabilization) {
             return isServing()
                     && healthySince
-                            .filter(since -> !since.plus(stabilisation).isAfter(now))
+                            .filter(since -> !since.plus(stabilization).isAfter(now))
                             .isPresent();
         }
     }
 
     /**
-     * What is known of the service that is told which nodes are active.
+     * The state of the service that is notified of which nodes are active.
      *
-     * @param webhook empty where nobody is told
-     * @param drainTimeout how long a spare that is released has to finish its requests
-     * @param answers the newest to what was asked from here
+     * @param webhook empty if no webhooks are configured
+     * @param drainTimeout how long a released spare has to finish its in-flight requests
+     * @param responses the latest responses to this replica's requests
      */
-    record Service(Optional<WebhookSettings> webhook, Duration drainTimeout, Map<Question, Answer> answers) {
+    record ManagedService(
+            Optional<WebhookSettings> webhook, Duration drainTimeout, Map<PendingRequest, Response> responses) {
 
-        static final Service NONE = new Service(Optional.empty(), Duration.ZERO, Map.of());
+        static final ManagedService NONE = new ManagedService(Optional.empty(), Duration.ZERO, Map.of());
 
-        Service {
-            answers = Map.copyOf(answers);
+        ManagedService {
+            responses = Map.copyOf(responses);
         }
 
-        Optional<Answer> answer(Question question) {
-            return Optional.ofNullable(answers.get(question));
+        Optional<Response> response(PendingRequest request) {
+            return Optional.ofNullable(responses.get(request));
         }
 
-        /** Whether it has a hook for that, and hasn't said that it has come about. */
-        private boolean owes(Question question) {
-            return webhook.flatMap(question.action()::url).isPresent()
-                    && answer(question).filter(Answer::done).isEmpty();
-        }
-    }
-
-    /** What the service is to do with a node, for the takeover or release of that epoch. */
-    record Question(NodeId node, HookAction action, long epoch) {
-
-        static Question of(Rejoin rejoin) {
-            return new Question(rejoin.node(), HookAction.REJOIN, rejoin.epoch());
+        /** Returns whether the action has a hook that has not reported completion. */
+        private boolean isPending(PendingRequest request) {
+            return webhook.flatMap(request.action()::url).isPresent()
+                    && response(request).filter(Response::done).isEmpty();
         }
     }
 
-    /** What a node could do, whether it is needed or not. */
+    /** An action that the service must perform on a node, for the takeover or release in the given epoch. */
+    record PendingRequest(NodeId node, WebhookAction action, long epoch) {
+
+        static PendingRequest of(Rejoin rejoin) {
+            return new PendingRequest(rejoin.node(), WebhookAction.REJOIN, rejoin.epoch());
+        }
+    }
+
+    /** The availability of a node, regardless of whether it is needed. */
     enum State {
-        /** It takes traffic if it is led to it. */
+        /** The node can serve traffic. */
         SERVING,
-        /** It is wanted, was never found unhealthy, and hasn't joined yet: no reason to put another in its place. */
+        /** The node is enabled, was never unhealthy and has not joined yet, so it needs no replacement. */
         JOINING,
         /**
-         * It is unhealthy by the last decision of a quorum, or was and hasn't joined again, which may take for ever; or an
-         * operator took it out of service, or its region.
+         * The last quorum verdict is unhealthy, the node was unhealthy and has not rejoined (which may never happen),
+         * or the node or its region was taken out of service.
          */
-        AWAY
+        UNAVAILABLE
     }
 
-    static SpareSnapshot of(Instant now, ClusterState.Members cluster, boolean pausedEverywhere) {
+    static SpareSnapshot of(Instant now, ClusterState.ClusterSnapshot cluster, boolean globallyPaused) {
         ClusterSettings settings = cluster.cluster().settings();
         SpareSettings spares = settings.spares().orElse(SpareSettings.DEFAULT);
         int regular = (int) cluster.nodes().stream()
                 .filter(node -> !node.failover().spare())
                 .count();
-        ClusterSpares stored = cluster.spares().orElseGet(() -> first(cluster.cluster()));
+        ClusterSpares stored = cluster.spares().orElseGet(() -> initialState(cluster.cluster()));
         return new SpareSnapshot(
                 now,
                 spares.required().orElse(regular),
-                spares.stabilisation(),
+                spares.stabilization(),
                 cluster.nodes().stream().map(node -> member(node, cluster)).toList(),
                 stored,
-                pausedEverywhere || stored.paused().isPresent(),
-                new Service(settings.webhook(), settings.drainTimeout(), Map.of()));
+                globallyPaused || stored.paused().isPresent(),
+                new ManagedService(settings.webhook(), settings.drainTimeout(), Map.of()));
     }
 
-    /** Its epoch is higher than any in which nodes obeyed a cluster of this id that was deleted. */
-    private static ClusterSpares first(Cluster cluster) {
+    /** Returns the initial state, whose epoch exceeds any epoch of a deleted cluster with the same ID. */
+    private static ClusterSpares initialState(Cluster cluster) {
         return ClusterSpares.none(cluster.id()).withEpoch(cluster.version().value());
     }
 
-    SpareSnapshot knowing(Map<Question, Answer> answers) {
+    SpareSnapshot withResponses(Map<PendingRequest, Response> responses) {
         return new SpareSnapshot(
                 now,
                 required,
-                stabilisation,
+                stabilization,
                 members,
                 stored,
                 paused,
-                new Service(service.webhook(), service.drainTimeout(), answers));
+                new ManagedService(service.webhook(), service.drainTimeout(), responses));
     }
 
     Optional<Member> member(NodeId id) {
         return members.stream().filter(member -> member.id().equals(id)).findFirst();
     }
 
-    /** What the service is to be asked now. */
-    List<Question> questions() {
-        SpareWork work = stored.work();
+    /** Returns the requests to send to the service now. */
+    List<PendingRequest> pendingRequests() {
+        PendingSpareWork pendingWork = stored.pendingWork();
         return Stream.concat(
-                        work.takeovers().stream().map(this::owedTo),
-                        work.rejoining().stream().filter(this::isDue).map(this::owedTo))
+                        pendingWork.takeovers().stream().map(this::pendingRequest),
+                        pendingWork.rejoining().stream().filter(this::isDue).map(this::pendingRequest))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    /** What the service has yet to do for the step of the takeover to be over; empty when it is. */
-    Optional<Question> owedTo(Takeover takeover) {
+    /** Returns the request that must complete to finish the takeover's current step, or empty if there is none. */
+    Optional<PendingRequest> pendingRequest(Takeover takeover) {
         long epoch = takeover.epoch();
-        Optional<Question> question = switch (takeover.step()) {
+        Optional<PendingRequest> request = switch (takeover.step()) {
             case FENCING ->
-                takeover.lost()
-                        .filter(lost -> member(lost).filter(this::isLost).isPresent())
-                        .map(lost -> new Question(lost, HookAction.FENCE, epoch));
-            case PROMOTING -> Optional.of(new Question(takeover.spare(), HookAction.PROMOTE, epoch));
-            case VERIFYING -> Optional.of(new Question(takeover.spare(), HookAction.VERIFY, epoch));
+                takeover.replacedNode()
+                        .filter(replacedNode ->
+                                member(replacedNode).filter(this::needsFencing).isPresent())
+                        .map(replacedNode -> new PendingRequest(replacedNode, WebhookAction.FENCE, epoch));
+            case PROMOTING -> Optional.of(new PendingRequest(takeover.spare(), WebhookAction.PROMOTE, epoch));
+            case VERIFYING -> Optional.of(new PendingRequest(takeover.spare(), WebhookAction.VERIFY, epoch));
         };
-        return question.filter(service::owes);
+        return request.filter(service::isPending);
     }
 
     /**
-     * Whether it was lost by itself, and nobody has seen to it that it does nothing any more. Who was to be fenced stays lost until
-     * the service has taken it back, however healthy it is.
+     * Returns whether the node failed without an operator taking it out of service. A node that was to be fenced needs
+     * fencing until it has rejoined, even if it is healthy.
      */
-    private boolean isLost(Member member) {
+    private boolean needsFencing(Member member) {
         return member.inService()
                 && (member.unhealthy()
-                        || stored.work().rejoining().stream().map(Rejoin::node).anyMatch(member.id()::equals));
+                        || stored.pendingWork().rejoining().stream()
+                                .map(Rejoin::node)
+                                .anyMatch(member.id()::equals));
     }
 
-    /** Whether the service has yet to take the node back; empty when it has, or the node has been gone for too long. */
-    Optional<Question> owedTo(Rejoin rejoin) {
-        boolean mayComeBack =
-                member(rejoin.node()).isPresent() || now.isBefore(rejoin.due().plus(LONGEST_ABSENCE));
-        return Optional.of(Question.of(rejoin)).filter(question -> mayComeBack && service.owes(question));
+    /** Returns the pending rejoin request. Empty if the node has rejoined or has been deleted for too long. */
+    Optional<PendingRequest> pendingRequest(Rejoin rejoin) {
+        boolean mayReturn =
+                member(rejoin.node()).isPresent() || now.isBefore(rejoin.due().plus(MAX_ABSENCE));
+        return Optional.of(PendingRequest.of(rejoin)).filter(request -> mayReturn && service.isPending(request));
     }
 
-    /** Whether the service may have to be told anything now. Of nodes that are gone nobody is told. */
+    /** Returns whether any call may be needed now. No calls are made for deleted nodes. */
     boolean hasWork() {
-        SpareWork work = stored.work();
-        return !work.takeovers().isEmpty()
-                || !work.hooks().isEmpty()
-                || work.rejoining().stream()
+        PendingSpareWork pendingWork = stored.pendingWork();
+        return !pendingWork.takeovers().isEmpty()
+                || !pendingWork.hooks().isEmpty()
+                || pendingWork.rejoining().stream()
                         .anyMatch(rejoin -> member(rejoin.node()).isPresent());
     }
 
-    /** A lost node may come back once a spare has its place, or can't take it. */
+    /** A failed node may rejoin once a spare has replaced it or is unable to. */
     private boolean isDue(Rejoin rejoin) {
         return !now.isBefore(rejoin.due())
                 && member(rejoin.node()).filter(Member::inService).isPresent()
-                && stored.work().takeovers().stream()
-                        .filter(takeover -> takeover.lost().equals(Optional.of(rejoin.node())))
+                && stored.pendingWork().takeovers().stream()
+                        .filter(takeover -> takeover.replacedNode().equals(Optional.of(rejoin.node())))
                         .allMatch(takeover -> takeover.step() != Step.FENCING
                                 && takeover.blocked().isPresent());
     }
 
-    private static Member member(Node node, ClusterState.Members cluster) {
+    private static Member member(Node node, ClusterState.ClusterSnapshot cluster) {
         ClusterSettings settings = cluster.cluster().settings();
         Optional<NodeHealth> health = cluster.healthOf(node.id());
         boolean isDown = health.filter(known -> known.decided().isPresent() && !known.routable())
@@ -231,13 +236,13 @@ record SpareSnapshot(
                 node.id(),
                 node.failover().priority(),
                 node.failover().spare(),
-                cluster.isOff(node) ? State.AWAY : state(node, settings, health),
+                cluster.isInDisabledRegion(node) ? State.UNAVAILABLE : state(node, settings, health),
                 health.filter(NodeHealth::routable).map(NodeHealth::since),
                 node.adminState() == AdminState.ENABLED,
-                isDown || hasYetToJoinAgain(node, settings, health));
+                isDown || isRejoining(node, settings, health));
     }
 
-    private static boolean hasYetToJoinAgain(Node node, ClusterSettings settings, Optional<NodeHealth> health) {
+    private static boolean isRejoining(Node node, ClusterSettings settings, Optional<NodeHealth> health) {
         return health.filter(known -> known.incarnation() > 0).isPresent()
                 && node.phase(settings, health) != NodePhase.SERVING;
     }
@@ -246,8 +251,8 @@ record SpareSnapshot(
         if (node.takesTraffic(settings, health)) {
             return State.SERVING;
         }
-        boolean isWanted = node.adminState() == AdminState.ENABLED && node.weight() > 0;
+        boolean isEligible = node.adminState() == AdminState.ENABLED && node.weight() > 0;
         boolean isJoining = node.phase(settings, health) != NodePhase.SERVING;
-        return isWanted && isJoining && !hasYetToJoinAgain(node, settings, health) ? State.JOINING : State.AWAY;
+        return isEligible && isJoining && !isRejoining(node, settings, health) ? State.JOINING : State.UNAVAILABLE;
     }
 }

@@ -9,15 +9,15 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.web.Caller;
-import dev.holdfast.platform.write.Idempotency;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.IdempotencyHandler;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows the spares of a cluster, and pauses them. */
+/** Shows, pauses and resumes the spares of a cluster. */
 @RestController
 @RequestMapping(path = "/api/v1/clusters/{id}/spares", produces = MediaType.APPLICATION_JSON_VALUE)
 @Tag(name = "Spares")
@@ -44,9 +44,9 @@ import org.springframework.web.bind.annotation.RestController;
 class SparesController {
 
     private final ClusterStateStore store;
-    private final Idempotency idempotency;
+    private final IdempotencyHandler idempotency;
 
-    SparesController(ClusterStateStore store, Idempotency idempotency) {
+    SparesController(ClusterStateStore store, IdempotencyHandler idempotency) {
         this.store = store;
         this.idempotency = idempotency;
     }
@@ -57,7 +57,7 @@ class SparesController {
             summary = "Get spare status",
             description = "Past activations are listed at `/api/v1/failovers`.")
     ResponseEntity<SparesView> spares(@PathVariable ClusterId id) {
-        return store.<ResponseEntity<SparesView>>read(view -> answer(view, id));
+        return store.<ResponseEntity<SparesView>>read(view -> toResponse(view, id));
     }
 
     @PostMapping("/pause")
@@ -69,7 +69,7 @@ class SparesController {
             change.record(JournalEntry.of(
                             EventType.FAILOVER_PAUSED,
                             caller,
-                            caller + " pauses the spares of " + id + ": " + body.reason())
+                            caller + " paused spare activation for " + id + ": " + body.reason())
                     .about(id));
             change.put(snapshot(change, id)
                     .stored()
@@ -84,9 +84,9 @@ class SparesController {
         return perform(id, write, Optional.empty(), change -> {
             ClusterSpares stored = snapshot(change, id).stored();
             if (stored.paused().isPresent()) {
-                change.record(
-                        JournalEntry.of(EventType.FAILOVER_RESUMED, caller, caller + " resumes the spares of " + id)
-                                .about(id));
+                change.record(JournalEntry.of(
+                                EventType.FAILOVER_RESUMED, caller, caller + " resumed spare activation for " + id)
+                        .about(id));
                 change.put(stored.withPaused(Optional.empty()));
             }
         });
@@ -95,38 +95,44 @@ class SparesController {
     private ResponseEntity<?> perform(ClusterId id, WriteRequest write, Optional<?> body, Consumer<StateChange> work) {
         Function<StateChange, ResponseEntity<SparesView>> checked = change -> {
             snapshot(change, id);
-            write.preconditions().require("what is stored of the spares of " + id, version(change, id));
+            write.preconditions().require("spare state of cluster " + id, version(change, id));
             work.accept(change);
-            return answer(change, id);
+            return toResponse(change, id);
         };
         if (write.dryRun()) {
             return ResponseEntity.ok()
                     .header(WriteRequest.DRY_RUN_HEADER, "true")
-                    .body(store.rehearse(checked).getBody());
+                    .body(store.dryRun(checked).getBody());
         }
-        return store.change(change -> idempotency.once(change, Idempotency.Request.of(write, body), () -> checked.apply(change)));
+        return store.change(change -> idempotency.executeOnce(
+                change, IdempotencyHandler.Request.of(write, body), () -> checked.apply(change)));
     }
 
-    private static ResponseEntity<SparesView> answer(StateView view, ClusterId id) {
-        SparesView shown =
-                SparesView.of(snapshot(view, id), view.pauseEverywhere().map(PauseEverywhere::pause));
-        ResponseEntity.BodyBuilder answer = ResponseEntity.ok();
-        version(view, id).ifPresent(version -> answer.eTag(VersionTag.of(version)));
-        return answer.body(shown);
+    private static ResponseEntity<SparesView> toResponse(StateView view, ClusterId id) {
+        SparesView sparesView =
+                SparesView.of(snapshot(view, id), view.globalPause().map(GlobalPause::pause));
+        ResponseEntity.BodyBuilder response = ResponseEntity.ok();
+        version(view, id).ifPresent(version -> response.eTag(VersionTag.of(version)));
+        return response.body(sparesView);
     }
 
     private static Optional<Revision> version(StateView view, ClusterId id) {
         return view.spares(id).map(ClusterSpares::version);
     }
 
-    /** A problem when there is no such cluster, or it has no spares. */
+    /**
+     * Returns the snapshot.
+     *
+     * @throws ProblemException if the cluster does not exist or is not an N+1 cluster
+     */
     private static SpareSnapshot snapshot(StateView view, ClusterId id) {
-        ClusterState.Members members = view.clusterSnapshot(id)
-                .orElseThrow(
-                        () -> new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "There is no cluster " + id + "."));
-        return SpareRunner.snapshot(members, view.now(), view.pauseEverywhere().isPresent())
+        ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(id)
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
+        return SpareReconciler.snapshot(
+                        clusterSnapshot, view.now(), view.globalPause().isPresent())
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.WRONG_KIND_OF_CLUSTER,
-                        id + " is not a cluster of redundancy N_PLUS_ONE: it has no spares."));
+                        "Cluster " + id + " has no spares because its redundancy is not N_PLUS_ONE."));
     }
 }

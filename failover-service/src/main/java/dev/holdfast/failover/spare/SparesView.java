@@ -2,42 +2,42 @@ package dev.holdfast.failover.spare;
 
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.SpareWork;
+import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The spares of an N+1 cluster as the API shows them.
+ * The spare status of an N+1 cluster.
  *
- * @param epoch grows with each spare that is activated or released
- * @param required how many nodes have to take traffic
- * @param serving how many do, active spares included
- * @param lacking how many no spare is left for
- * @param active the spares that take traffic, since when, and in whose place
- * @param called those that are about to, where webhooks activate spares, and how far that has come
- * @param rejoining the nodes that the service has yet to take back: spares that were released, and lost nodes that were fenced
- * @param ready the spares that could
- * @param paused by whom and why nothing begins by itself in this cluster; absent when it does
- * @param pausedEverywhere the same for all clusters
- * @param next what would be decided now, in words
+ * @param epoch increases with each activation or release of a spare
+ * @param required the number of nodes that must serve traffic
+ * @param serving the number of serving nodes, including active spares
+ * @param shortfall the number of missing nodes for which no spare is available
+ * @param active the active spares, with the activation time and the replaced node
+ * @param activating the spares being activated through webhooks, with their progress
+ * @param rejoining the released spares and fenced nodes that have not rejoined the service yet
+ * @param ready the spares available for activation
+ * @param paused who paused automatic activation for this cluster, and why; absent if not paused
+ * @param globalPause the same for the global pause
+ * @param next descriptions of the decisions that would be made now
  */
 public record SparesView(
         ClusterId cluster,
         long epoch,
         int required,
         int serving,
-        int lacking,
+        int shortfall,
         List<ClusterSpares.Activation> active,
-        List<SpareWork.Takeover> called,
+        List<PendingSpareWork.Takeover> activating,
         List<NodeId> rejoining,
         List<NodeId> ready,
         Optional<ClusterPrimary.Pause> paused,
-        Optional<ClusterPrimary.Pause> pausedEverywhere,
+        Optional<ClusterPrimary.Pause> globalPause,
         List<String> next) {
 
-    static SparesView of(SpareSnapshot snapshot, Optional<ClusterPrimary.Pause> everywhere) {
+    static SparesView of(SpareSnapshot snapshot, Optional<ClusterPrimary.Pause> globalPause) {
         ClusterSpares stored = snapshot.stored();
         return new SparesView(
                 stored.cluster(),
@@ -46,18 +46,20 @@ public record SparesView(
                 (int) snapshot.members().stream()
                         .filter(member -> member.isServing() && (!member.spare() || stored.isActive(member.id())))
                         .count(),
-                stored.lacking(),
+                stored.shortfall(),
                 stored.active(),
-                stored.work().takeovers(),
-                stored.work().rejoining().stream().map(SpareWork.Rejoin::node).toList(),
+                stored.pendingWork().takeovers(),
+                stored.pendingWork().rejoining().stream()
+                        .map(PendingSpareWork.Rejoin::node)
+                        .toList(),
                 snapshot.members().stream()
                         .filter(member -> member.spare() && member.isServing() && !stored.isActive(member.id()))
                         .map(SpareSnapshot.Member::id)
                         .toList(),
                 stored.paused(),
-                everywhere,
+                globalPause,
                 SpareDecider.decide(snapshot).events().stream()
-                        .map(SpareDecision.Event::text)
+                        .map(SpareDecision.Event::message)
                         .toList());
     }
 }

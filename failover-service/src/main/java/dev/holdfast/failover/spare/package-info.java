@@ -1,4 +1,4 @@
-/** Decides when the spares of N+1 clusters take traffic, and stores it. */
+/** Decides and stores when the spares of N+1 clusters serve traffic. */
 @NullMarked
 package dev.holdfast.failover.spare;
 

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.webhook;
 
-import dev.holdfast.failover.client.WebCalls;
-import dev.holdfast.failover.driver.Driver;
+import dev.holdfast.failover.client.HookClientFactory;
+import dev.holdfast.failover.driver.ClusterDriver;
 import dev.holdfast.failover.promotion.AgentReport;
-import dev.holdfast.failover.promotion.Order;
+import dev.holdfast.failover.promotion.NodeCommand;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.WebhookSettings;
@@ -18,90 +18,103 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/** Drives a service by its hooks. What is known is what they answered in the present epoch. */
-public final class WebhookDriver implements Driver {
+/** Controls a service through its webhooks. Node state is derived from their responses in the current epoch. */
+public final class WebhookDriver implements ClusterDriver {
 
-    private final ServiceCalls calls;
-    private Optional<ClusterState.Members> followed = Optional.empty();
+    private final WebhookClient client;
+    private Optional<ClusterState.ClusterSnapshot> currentCluster = Optional.empty();
 
     /**
+     * Creates the driver.
+     *
      * @param executor runs each call
-     * @param listener called by the executor's threads; it must not block
+     * @param listener called on the executor's threads; must not block
      */
     public WebhookDriver(
             ClusterId cluster,
-            WebCalls web,
+            HookClientFactory web,
             Executor executor,
             LongSupplier nanoClock,
-            ServiceCalls.Listener listener) {
-        this.calls = new ServiceCalls(cluster, web, executor, nanoClock, listener);
+            WebhookClient.Listener listener) {
+        this.client = new WebhookClient(cluster, web, executor, nanoClock, listener);
     }
 
     @Override
-    public boolean fits(ClusterSettings settings) {
-        return settings.leadsToPrimaryAlone();
+    public boolean supports(ClusterSettings settings) {
+        return settings.routesToPrimaryOnly();
     }
 
     @Override
-    public void follow(ClusterState.Members members, Optional<PrimaryRecord> record) {
-        followed = Optional.of(members);
-        calls.follow(members.nodes());
+    public void track(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
+        currentCluster = Optional.of(clusterSnapshot);
+        client.updateNodes(clusterSnapshot.nodes());
     }
 
     @Override
-    public Map<NodeId, AgentReport> reports(ClusterState.Members members, Optional<PrimaryRecord> record) {
-        return record.map(known -> ServiceReports.of(members, known, calls.newest()))
+    public Map<NodeId, AgentReport> reports(
+            ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record) {
+        return record.map(known -> SyntheticAgentReports.of(clusterSnapshot, known, client.latestCalls()))
                 .orElse(Map.of());
     }
 
     @Override
-    public boolean hasAskedAll() {
+    public boolean hasPolledAllNodes() {
         return true;
     }
 
     @Override
-    public void give(Order order, Outcome outcome) {
-        Optional<HookAction> action = HookAction.of(order);
-        Optional<ClusterState.Members> members = followed;
-        if (action.isEmpty() || members.isEmpty()) {
+    public void dispatch(NodeCommand command, CompletionListener completionListener) {
+        Optional<WebhookAction> action = WebhookAction.of(command);
+        Optional<ClusterState.ClusterSnapshot> clusterSnapshot = currentCluster;
+        if (action.isEmpty() || clusterSnapshot.isEmpty()) {
             return;
         }
-        Optional<Node> node = members.get().nodes().stream()
-                .filter(member -> member.id().equals(order.node()))
+        Optional<Node> node = clusterSnapshot.get().nodes().stream()
+                .filter(member -> member.id().equals(command.node()))
                 .findFirst();
-        Optional<WebhookSettings> settings = members.get().cluster().settings().webhook();
+        Optional<WebhookSettings> settings =
+                clusterSnapshot.get().cluster().settings().webhook();
         if (node.isPresent() && settings.isPresent()) {
-            give(order, action.get(), node.get(), settings.get(), outcome);
+            give(command, action.get(), node.get(), settings.get(), completionListener);
         }
     }
 
-    private void give(Order order, HookAction action, Node node, WebhookSettings settings, Outcome outcome) {
+    private void give(
+            NodeCommand command,
+            WebhookAction action,
+            Node node,
+            WebhookSettings settings,
+            CompletionListener completionListener) {
         if (action.url(settings).isPresent()) {
-            calls.ask(new ServiceCalls.Question(node, action, order.number(), details(order)), settings, outcome);
+            client.send(
+                    new WebhookClient.Request(node, action, command.fencingToken(), details(command)),
+                    settings,
+                    completionListener);
             return;
         }
-        boolean healthy = followed.flatMap(members -> members.healthOf(node.id()))
+        boolean healthy = currentCluster
+                .flatMap(clusterSnapshot -> clusterSnapshot.healthOf(node.id()))
                 .filter(NodeHealth::routable)
                 .isPresent();
         if (healthy) {
-            outcome.ended(
+            completionListener.onCompleted(
                     true,
-                    node.id() + " is HEALTHY, and there is no hook that "
-                            + action.name().toLowerCase(Locale.ROOT) + "s it");
+                    node.id() + " is HEALTHY, and no " + action.name().toLowerCase(Locale.ROOT)
+                            + " hook is configured");
         }
     }
 
-    private static Map<String, String> details(Order order) {
-        if (order instanceof Order.Fence fence) {
+    private static Map<String, String> details(NodeCommand command) {
+        if (command instanceof NodeCommand.Fence fence) {
             return Map.of("mode", fence.mode().name());
         }
-        return order instanceof Order.Follow follow
+        return command instanceof NodeCommand.Follow follow
                 ? Map.of("primary", follow.upstream().value())
                 : Map.of();
     }
 
     @Override
     public void close() {
-        calls.close();
+        client.close();
     }
 }

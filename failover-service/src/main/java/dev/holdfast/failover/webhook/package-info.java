@@ -1,4 +1,4 @@
-/** Drives any service that can be fenced and promoted over HTTP through the engine of failovers. */
+/** Connects the failover engine to any service that can be fenced and promoted over HTTP. */
 @NullMarked
 package dev.holdfast.failover.webhook;
 

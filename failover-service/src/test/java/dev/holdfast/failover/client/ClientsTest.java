@@ -14,7 +14,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.operation.Action;
-import dev.holdfast.failover.operation.Evidence.RestartAnswer;
+import dev.holdfast.failover.operation.OperationObservations.RestartResult;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.OperationId;
@@ -44,7 +44,7 @@ import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
-/** The clients against real servers on this machine. */
+/** Tests the clients against real local servers. */
 class ClientsTest {
 
     private static final NodeId NODE = new NodeId("node-1");
@@ -64,25 +64,26 @@ class ClientsTest {
             TIMEOUT,
             Optional.of("secret"));
 
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private final List<Seen> seen = new CopyOnWriteArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
+    private final List<RecordedRequest> requests = new CopyOnWriteArrayList<>();
 
-    /** A request as it reached a server. */
-    private record Seen(String server, String line, String body, Headers headers) {}
+    /** A request received by a server. */
+    private record RecordedRequest(String server, String line, String body, Headers headers) {}
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable closeable : open) {
+        for (AutoCloseable closeable : resources) {
             closeable.close();
         }
     }
 
     @Test
-    void anOrderNamesItsVersionTheUserAndTheService() throws IOException {
+    void adminStateRequestCarriesVersionUserAndServiceToken() throws IOException {
         List<URI> addresses = List.of(server("region", 200, NODE_VIEW));
-        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
-        assertThat(orders.set(order(), "alice").version()).isEqualTo(new Revision(8));
-        Seen request = seen.getFirst();
+        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        assertThat(client.setAdminState(setAdminStateAction(), "alice").version())
+                .isEqualTo(new Revision(8));
+        RecordedRequest request = requests.getFirst();
         assertThat(request.line()).isEqualTo("PUT /api/v1/nodes/node-1/admin-state?force=true");
         assertThat(request.body()).isEqualTo("{\"adminState\":\"DRAINING\",\"reason\":\"why\"}");
         assertThat(request.headers().getFirst("If-Match")).isEqualTo("\"7\"");
@@ -91,61 +92,62 @@ class ClientsTest {
     }
 
     @Test
-    void asksTheNextReplicaWhenOneIsGoneFrozenOrBroken() throws IOException {
-        List<URI> addresses = List.of(gone(), frozen(), server("broken", 503, ""), server("alive", 200, NODE_VIEW));
-        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
-        orders.set(order(), "alice");
-        orders.set(order(), "alice");
-        assertThat(seen.stream().map(Seen::server))
-                .as("the second call goes to the one that answered")
+    void triesNextReplicaWhenOneIsDownUnresponsiveOrFailing() throws IOException {
+        List<URI> addresses =
+                List.of(closedPort(), unresponsiveServer(), server("broken", 503, ""), server("alive", 200, NODE_VIEW));
+        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        client.setAdminState(setAdminStateAction(), "alice");
+        client.setAdminState(setAdminStateAction(), "alice");
+        assertThat(requests.stream().map(RecordedRequest::server))
+                .as("the second call goes to the replica that responded")
                 .containsExactly("broken", "alive", "alive");
     }
 
     @Test
-    void aRefusalIsAnAnswerThatTheOtherReplicasWouldGiveToo() throws IOException {
+    void doesNotRetryClientErrorOnAnotherReplica() throws IOException {
         String problem = """
                 {"type":"urn:holdfast:problem:stale-version","title":"t","status":412,"detail":"It is at 9 now.",
                  "code":"stale-version","errors":[]}""";
         List<URI> addresses = List.of(server("first", 412, problem), server("second", 200, NODE_VIEW));
-        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
-        assertThatThrownBy(() -> orders.set(order(), "alice"))
+        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         HttpClientErrorException.class,
-                        e -> assertThat(CallFailures.told(e)).startsWith("412 "));
-        assertThat(seen).hasSize(1);
+                        e -> assertThat(CallFailures.describe(e)).startsWith("412 "));
+        assertThat(requests).hasSize(1);
     }
 
     @Test
-    void saysThatNobodyAnsweredWithinTheTimeouts() throws IOException {
-        List<URI> addresses = List.of(frozen(), gone());
-        NodeOrders orders = new NodeOrders(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
-        assertThatThrownBy(() -> orders.set(order(), "alice"))
+    void failsWhenNoReplicaResponds() throws IOException {
+        List<URI> addresses = List.of(unresponsiveServer(), closedPort());
+        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         ResourceAccessException.class,
-                        e -> assertThat(CallFailures.told(e)).isNotBlank());
+                        e -> assertThat(CallFailures.describe(e)).isNotBlank());
     }
 
     @Test
-    void hasANodeCheckedAndAsksAGateway() throws IOException {
+    void probesNodeAndQueriesGateway() throws IOException {
         URI health = server("health", 200, PROBE);
-        NodeChecks checks =
-                new NodeChecks(timeout -> clients.replicas(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
-        assertThat(checks.check(new Action.CheckNode(NODE, Duration.ofSeconds(1), TIMEOUT))
+        NodeProbeClient probes =
+                new NodeProbeClient(timeout -> clients.replicas(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
+        assertThat(probes.check(new Action.CheckNode(NODE, Duration.ofSeconds(1), TIMEOUT))
                         .outcome())
                 .isEqualTo(ProbeOutcome.SUCCESS);
         URI gateway = server("gateway", 200, """
                 {"node":"node-1","tableRevision":8,"inTable":true,"takesTraffic":false,"outstanding":2}""");
         assertThat(clients.service(GatewayNodesApi.class, gateway, TIMEOUT).node(NODE))
                 .isEqualTo(new GatewayNodeView(NODE, new Revision(8), true, false, 2, Optional.empty()));
-        assertThat(seen.stream().map(Seen::line))
+        assertThat(requests.stream().map(RecordedRequest::line))
                 .containsExactly("POST /api/v1/nodes/node-1/probe", "GET /api/v1/gateway/nodes/node-1");
     }
 
     @Test
-    void aRestartHookGetsItsFactsAndItsOwnSecretOnly() throws IOException {
+    void restartHookReceivesNodeDetailsAndOnlyItsOwnSecret() throws IOException {
         URI hook = server("hook", 200, "");
-        assertThat(restart(hook)).isEqualTo(new RestartAnswer.Done());
-        Seen request = seen.getFirst();
+        assertThat(restart(hook)).isEqualTo(new RestartResult.Completed());
+        RecordedRequest request = requests.getFirst();
         assertThat(request.line()).isEqualTo("POST /restart/node-1");
         assertThat(HoldfastJson.jsonMapper().readTree(request.body()))
                 .isEqualTo(HoldfastJson.jsonMapper().readTree("""
@@ -157,16 +159,16 @@ class ClientsTest {
     }
 
     @Test
-    void tellsARestartThatIsDoneFromOneThatHasBegun() throws IOException {
-        assertThat(restart(server("a", 200, "node-1 runs"))).isEqualTo(new RestartAnswer.Done());
-        assertThat(restart(server("b", 204, ""))).isEqualTo(new RestartAnswer.Done());
-        assertThat(restart(server("c", 202, "soon"))).isEqualTo(new RestartAnswer.Begun());
-        assertThat(restart(server("d", 201, ""))).isInstanceOf(RestartAnswer.Refused.class);
+    void distinguishesCompletedFromInProgressRestart() throws IOException {
+        assertThat(restart(server("a", 200, "node-1 runs"))).isEqualTo(new RestartResult.Completed());
+        assertThat(restart(server("b", 204, ""))).isEqualTo(new RestartResult.Completed());
+        assertThat(restart(server("c", 202, "soon"))).isEqualTo(new RestartResult.InProgress());
+        assertThat(restart(server("d", 201, ""))).isInstanceOf(RestartResult.Rejected.class);
     }
 
     @Test
-    void readsNoMoreOfAnAnswerThanItShows() throws Exception {
-        CountDownLatch cut = new CountDownLatch(1);
+    void readsOnlyPrefixOfResponseBody() throws Exception {
+        CountDownLatch disconnected = new CountDownLatch(1);
         HttpServer endless = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         endless.createContext("/", exchange -> {
             exchange.sendResponseHeaders(403, 0);
@@ -176,44 +178,44 @@ class ClientsTest {
                     body.write(chunk);
                 }
             } catch (IOException e) {
-                cut.countDown();
+                disconnected.countDown();
             }
         });
         endless.start();
-        open.add(() -> endless.stop(0));
-        RestartAnswer answer =
+        resources.add(() -> endless.stop(0));
+        RestartResult response =
                 restart(URI.create("http://127.0.0.1:" + endless.getAddress().getPort()), Duration.ofHours(1));
-        assertThat(answer)
+        assertThat(response)
                 .isInstanceOfSatisfying(
-                        RestartAnswer.Refused.class,
-                        refused -> assertThat(refused.why())
+                        RestartResult.Rejected.class,
+                        rejected -> assertThat(rejected.reason())
                                 .startsWith("403 no no")
                                 .hasSizeLessThan(400));
-        cut.await();
+        disconnected.await();
     }
 
     @Test
-    void tellsARefusalFromWhatMayPass() throws IOException {
-        assertThat(restart(server("a", 403, "not today"))).isEqualTo(new RestartAnswer.Refused("403 not today"));
-        assertThat(restart(server("b", 302, ""))).isInstanceOf(RestartAnswer.Refused.class);
-        assertThat(restart(server("c", 409, "busy"))).isEqualTo(new RestartAnswer.Unclear("409 busy"));
-        assertThat(restart(server("d", 500, ""))).isInstanceOf(RestartAnswer.Unclear.class);
-        assertThat(restart(gone())).isInstanceOf(RestartAnswer.Unclear.class);
-        assertThat(restart(frozen())).isInstanceOf(RestartAnswer.Unclear.class);
+    void distinguishesRejectionFromRetryableFailure() throws IOException {
+        assertThat(restart(server("a", 403, "not today"))).isEqualTo(new RestartResult.Rejected("403 not today"));
+        assertThat(restart(server("b", 302, ""))).isInstanceOf(RestartResult.Rejected.class);
+        assertThat(restart(server("c", 409, "busy"))).isEqualTo(new RestartResult.Unknown("409 busy"));
+        assertThat(restart(server("d", 500, ""))).isInstanceOf(RestartResult.Unknown.class);
+        assertThat(restart(closedPort())).isInstanceOf(RestartResult.Unknown.class);
+        assertThat(restart(unresponsiveServer())).isInstanceOf(RestartResult.Unknown.class);
     }
 
     @Test
-    void showsAnAnswerWhateverItIs() throws IOException {
-        assertThat(restart(server("a", 403, "null"))).isEqualTo(new RestartAnswer.Refused("403 null"));
-        assertThat(restart(server("b", 403, "no\0way"))).isEqualTo(new RestartAnswer.Refused("403 no\uFFFDway"));
+    void reportsArbitraryResponseBodies() throws IOException {
+        assertThat(restart(server("a", 403, "null"))).isEqualTo(new RestartResult.Rejected("403 null"));
+        assertThat(restart(server("b", 403, "no\0way"))).isEqualTo(new RestartResult.Rejected("403 no\uFFFDway"));
     }
 
-    private RestartAnswer restart(URI hook) {
+    private RestartResult restart(URI hook) {
         return restart(hook, TIMEOUT);
     }
 
-    private RestartAnswer restart(URI hook, Duration timeout) {
-        return new RestartHooks(clients::plain)
+    private RestartResult restart(URI hook, Duration timeout) {
+        return new RestartHookClient(clients::unauthenticated)
                 .call(
                         new OperationId(new UUID(0, 1)),
                         new Action.CallRestartHook(
@@ -223,43 +225,43 @@ class ClientsTest {
                                 new RestartHook(hook + "/restart/{node}", timeout, Optional.of("Bearer hook-secret"))));
     }
 
-    private static Action.SetAdminState order() {
+    private static Action.SetAdminState setAdminStateAction() {
         return new Action.SetAdminState(NODE, AdminState.DRAINING, new Revision(7), true, "why");
     }
 
-    private URI server(String name, int status, String answer) throws IOException {
+    private URI server(String name, int status, String response) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> answer(name, status, answer, exchange));
+        server.createContext("/", exchange -> respond(name, status, response, exchange));
         server.start();
-        open.add(() -> server.stop(0));
+        resources.add(() -> server.stop(0));
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    private void answer(String name, int status, String answer, HttpExchange exchange) throws IOException {
+    private void respond(String name, int status, String response, HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            seen.add(new Seen(
+            requests.add(new RecordedRequest(
                     name,
                     exchange.getRequestMethod() + " " + exchange.getRequestURI(),
                     body,
                     exchange.getRequestHeaders()));
-            byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = response.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders()
-                    .set("Content-Type", answer.startsWith("{") ? "application/json" : "text/plain");
+                    .set("Content-Type", response.startsWith("{") ? "application/json" : "text/plain");
             exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
         }
     }
 
-    /** Accepts connections, as the kernel does for a stopped process, and never answers. */
-    private URI frozen() throws IOException {
+    /** Accepts connections, as the kernel does for a suspended process, but never responds. */
+    private URI unresponsiveServer() throws IOException {
         ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        open.add(socket);
+        resources.add(socket);
         return URI.create("http://127.0.0.1:" + socket.getLocalPort());
     }
 
-    /** Nothing listens there. */
-    private static URI gone() throws IOException {
+    /** Returns an address on which nothing listens. */
+    private static URI closedPort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return URI.create("http://127.0.0.1:" + socket.getLocalPort());
         }

@@ -1,4 +1,4 @@
-/** Tests of the calls to others, against real local servers. */
+/** Tests of the HTTP clients against real local servers. */
 @NullMarked
 package dev.holdfast.failover.client;
 

@@ -13,14 +13,14 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.failover.operation.Trigger;
 import dev.holdfast.failover.runner.OperationLoop;
-import dev.holdfast.failover.runner.OperationRunner;
+import dev.holdfast.failover.runner.OperationReconciler;
 import dev.holdfast.failover.runner.SimulatedCluster;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,10 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** The API with its security, over the store's twin. No runner works here: an operation stays as it was taken. */
+/**
+ * Tests the API and its security on the in-memory store. The reconcile loop is mocked, so operations do not advance on
+ * their own.
+ */
 @SpringBootTest(
         properties = "spring.autoconfigure.exclude="
                 + "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration,"
@@ -54,16 +57,16 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 class OperationsApiTest {
 
     @TestConfiguration(proxyBeanMethods = false)
-    static class Twin {
+    static class InMemoryStoreConfiguration {
 
         @Bean
-        SimulatedCluster world() {
+        SimulatedCluster simulation() {
             return new SimulatedCluster(3, 1, false);
         }
 
         @Bean
-        InMemoryClusterStateStore store(SimulatedCluster world) {
-            return world.store;
+        InMemoryClusterStateStore store(SimulatedCluster simulation) {
+            return simulation.store;
         }
     }
 
@@ -86,28 +89,28 @@ class OperationsApiTest {
     private MockMvc mvc;
 
     @Autowired
-    private SimulatedCluster world;
+    private SimulatedCluster simulation;
 
     @AfterEach
     void endOperationsAndRestoreTheCluster() {
         for (int number = 1; number <= 3; number++) {
-            world.machine(number).down = false;
-            world.setAdminState(node(number), AdminState.ENABLED);
+            simulation.process(number).down = false;
+            simulation.setAdminState(node(number), AdminState.ENABLED);
         }
-        world.judgeHealth();
-        for (Operation active : world.store.read(StateView::activeOperations)) {
-            world.runUntilEnd(cancelled(active), active.id(), Duration.ofMinutes(10));
+        simulation.updateVerdicts();
+        for (Operation active : simulation.store.read(StateView::activeOperations)) {
+            simulation.runUntilFinished(cancel(active), active.id(), Duration.ofMinutes(10));
         }
     }
 
-    private OperationRunner cancelled(Operation active) {
-        world.tell(active.id(), new Trigger.Cancel("cleanup"));
-        return world.runner("cleanup");
+    private OperationReconciler cancel(Operation active) {
+        simulation.applyTrigger(active.id(), new Trigger.Cancel("cleanup"));
+        return simulation.newReconciler("cleanup");
     }
 
     @Test
-    void startsADrainAndShowsWhereToFollowIt() throws Exception {
-        var answer = mvc.perform(as("operate", post("/api/v1/nodes/node-1/drain"))
+    void startsDrainAndReturnsLocation() throws Exception {
+        var response = mvc.perform(as("operate", post("/api/v1/nodes/node-1/drain"))
                         .contentType(MediaType.APPLICATION_JSON)
                         .content("{\"reason\": \"disk\", \"timeout\": \"5s\"}"))
                 .andExpect(status().isAccepted())
@@ -121,26 +124,27 @@ class OperationsApiTest {
                 .andExpect(jsonPath("$.cancellable").value(true))
                 .andReturn()
                 .getResponse();
-        String location = Objects.requireNonNull(answer.getHeader("Location"));
+        String location = Objects.requireNonNull(response.getHeader("Location"));
         mvc.perform(as("read", get(location)))
                 .andExpect(status().isOk())
-                .andExpect(header().string("ETag", Objects.requireNonNull(answer.getHeader("ETag"))))
+                .andExpect(header().string("ETag", Objects.requireNonNull(response.getHeader("ETag"))))
                 .andExpect(jsonPath("$.state").value("RUNNING"));
-        mvc.perform(as("read", get(location)).header("If-None-Match", Objects.requireNonNull(answer.getHeader("ETag"))))
+        mvc.perform(as("read", get(location))
+                        .header("If-None-Match", Objects.requireNonNull(response.getHeader("ETag"))))
                 .andExpect(status().isNotModified());
         mvc.perform(as("read", get("/api/v1/operations?state=RUNNING&cluster=shop&limit=1")))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.items", hasSize(1)));
-        assertThat(world.journal()).anySatisfy(event -> {
+        assertThat(simulation.journal()).anySatisfy(event -> {
             assertThat(event.entry().type()).isEqualTo(EventType.OPERATION_STARTED);
             assertThat(event.entry().actor()).isEqualTo("a-operate");
         });
     }
 
     @Test
-    void runsOneOperationInAClusterAtATimeAndNamesTheOneThatRuns() throws Exception {
+    void rejectsSecondOperationInClusterAndNamesActiveOne() throws Exception {
         mvc.perform(as("operate", post("/api/v1/nodes/node-1/maintenance"))).andExpect(status().isAccepted());
-        Operation running = world.store.read(StateView::activeOperations).getFirst();
+        Operation running = simulation.store.read(StateView::activeOperations).getFirst();
         mvc.perform(as("operate", post("/api/v1/clusters/shop/rolling-restart")))
                 .andExpect(status().isConflict())
                 .andExpect(jsonPath("$.code").value("operation-in-progress"))
@@ -148,7 +152,7 @@ class OperationsApiTest {
     }
 
     @Test
-    void aDryRunShowsTheStepsAndStartsNothing() throws Exception {
+    void dryRunReturnsStepsWithoutStarting() throws Exception {
         mvc.perform(as("operate", post("/api/v1/clusters/shop/rolling-restart?dryRun=true"))
                         .contentType(MediaType.APPLICATION_JSON)
                         .content("{\"nodes\": [\"node-3\", \"node-2\"]}"))
@@ -157,11 +161,11 @@ class OperationsApiTest {
                 .andExpect(jsonPath("$.steps[0].kind").value("await-peers"))
                 .andExpect(jsonPath("$.steps[0].node").value("node-2"))
                 .andExpect(jsonPath("$.steps[8].node").value("node-3"));
-        assertThat(world.store.read(StateView::activeOperations)).isEmpty();
+        assertThat(simulation.store.read(StateView::activeOperations)).isEmpty();
     }
 
     @Test
-    void aRepeatedRequestStartsOneOperation() throws Exception {
+    void repeatedRequestStartsOneOperation() throws Exception {
         MockHttpServletRequestBuilder request =
                 as("operate", post("/api/v1/nodes/node-2/enable")).header("Idempotency-Key", "k-1");
         String first = mvc.perform(request)
@@ -179,16 +183,16 @@ class OperationsApiTest {
     }
 
     @Test
-    void keepsTheLastNodeThatTakesTrafficUnlessAnAdministratorForcesIt() throws Exception {
-        world.machine(2).down = true;
-        world.machine(3).down = true;
-        world.judgeHealth();
+    void rejectsDrainOfLastServingNodeUnlessForcedByAdmin() throws Exception {
+        simulation.process(2).down = true;
+        simulation.process(3).down = true;
+        simulation.updateVerdicts();
         mvc.perform(as("operate", post("/api/v1/nodes/node-1/drain")))
                 .andExpect(status().isConflict())
                 .andExpect(jsonPath("$.code").value("last-healthy-node"));
         mvc.perform(as("operate", post("/api/v1/nodes/node-1/drain?force=true"))
                         .contentType(MediaType.APPLICATION_JSON)
-                        .content("{\"reason\": \"the machine burns\"}"))
+                        .content("{\"reason\": \"hardware failure\"}"))
                 .andExpect(status().isForbidden())
                 .andExpect(jsonPath("$.code").value("forbidden"));
         mvc.perform(as("admin", post("/api/v1/nodes/node-1/drain?force=true")))
@@ -198,15 +202,15 @@ class OperationsApiTest {
                 .andExpect(status().isOk());
         mvc.perform(as("admin", post("/api/v1/nodes/node-1/drain?force=true"))
                         .contentType(MediaType.APPLICATION_JSON)
-                        .content("{\"reason\": \"the machine burns\"}"))
+                        .content("{\"reason\": \"hardware failure\"}"))
                 .andExpect(status().isAccepted());
     }
 
     @Test
-    void refusesARollingRestartWhereTooManyNodesAreOut() throws Exception {
-        world.machine(2).down = true;
-        world.machine(3).down = true;
-        world.judgeHealth();
+    void rejectsRollingRestartWhenTooManyNodesAreUnavailable() throws Exception {
+        simulation.process(2).down = true;
+        simulation.process(3).down = true;
+        simulation.updateVerdicts();
         mvc.perform(as("operate", post("/api/v1/clusters/shop/rolling-restart")))
                 .andExpect(status().isConflict())
                 .andExpect(jsonPath("$.code").value("cluster-not-ready"))
@@ -214,8 +218,8 @@ class OperationsApiTest {
     }
 
     @Test
-    void cancelsAndRefusesWhatTheStateDoesNotTake() throws Exception {
-        String location = started("/api/v1/nodes/node-1/drain");
+    void cancelsAndRejectsRequestsInvalidInCurrentState() throws Exception {
+        String location = start("/api/v1/nodes/node-1/drain");
         mvc.perform(as("operate", post(location + "/confirm")))
                 .andExpect(status().isConflict())
                 .andExpect(jsonPath("$.code").value("operation-not-waiting"));
@@ -226,9 +230,9 @@ class OperationsApiTest {
     }
 
     @Test
-    void aDryRunOfACancelOrAConfirmationTellsNothing() throws Exception {
-        String location = started("/api/v1/clusters/shop/rolling-restart");
-        OperationRunner runner = world.runner("test");
+    void dryRunOfCancelOrConfirmChangesNothing() throws Exception {
+        String location = start("/api/v1/clusters/shop/rolling-restart");
+        OperationReconciler reconciler = simulation.newReconciler("test");
         Operation before = running();
         mvc.perform(as("operate", post(location + "/cancel?dryRun=true")))
                 .andExpect(status().isOk())
@@ -236,8 +240,8 @@ class OperationsApiTest {
                 .andExpect(jsonPath("$.state").value("CANCELLING"));
         assertThat(running()).isEqualTo(before);
         while (running().state() != OperationState.WAITING_FOR_OPERATOR) {
-            runner.sweep();
-            world.pass();
+            reconciler.reconcile();
+            simulation.tick();
         }
         Operation waiting = running();
         mvc.perform(as("operate", post(location + "/confirm?dryRun=true")))
@@ -247,36 +251,37 @@ class OperationsApiTest {
         mvc.perform(as("operate", post(location + "/confirm?dryRun=perhaps")))
                 .andExpect(status().isBadRequest())
                 .andExpect(jsonPath("$.errors[0].field").value("dryRun"));
-        runner.release();
+        reconciler.releaseLeases();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"/api/v1/nodes/node-1/drain", "/api/v1/nodes/node-1/maintenance", "/api/v1/nodes/node-1/enable"})
-    void anOperationOnANodeInsistsOnTheVersionOfTheNode(String path) throws Exception {
-        requireIfMatch(path, world.member(1).version());
+    void nodeOperationChecksIfMatchAgainstNodeVersion(String path) throws Exception {
+        requireIfMatch(path, simulation.storedNode(1).version());
     }
 
     @Test
-    void aRollingRestartInsistsOnTheVersionOfTheCluster() throws Exception {
+    void rollingRestartChecksIfMatchAgainstClusterVersion() throws Exception {
         requireIfMatch(
                 "/api/v1/clusters/shop/rolling-restart",
-                world.store
+                simulation
+                        .store
                         .read(view -> view.cluster(SimulatedCluster.SHOP))
                         .orElseThrow()
                         .version());
     }
 
     @Test
-    void aConfirmationAndACancelInsistOnTheVersionOfTheOperation() throws Exception {
-        String location = started("/api/v1/clusters/shop/rolling-restart");
-        OperationRunner runner = world.runner("test");
+    void confirmAndCancelCheckIfMatchAgainstOperationVersion() throws Exception {
+        String location = start("/api/v1/clusters/shop/rolling-restart");
+        OperationReconciler reconciler = simulation.newReconciler("test");
         String stale = "\"" + running().version() + "\"";
         while (running().state() != OperationState.WAITING_FOR_OPERATOR) {
-            runner.sweep();
-            world.pass();
+            reconciler.reconcile();
+            simulation.tick();
         }
-        runner.release();
+        reconciler.releaseLeases();
         for (String command : List.of("/confirm", "/cancel")) {
             mvc.perform(as("operate", post(location + command)).header("If-Match", stale))
                     .andExpect(status().isPreconditionFailed())
@@ -292,12 +297,12 @@ class OperationsApiTest {
                 .andExpect(status().isPreconditionFailed())
                 .andExpect(jsonPath("$.code").value("stale-version"))
                 .andExpect(jsonPath("$.errors[0].field").value("If-Match"));
-        assertThat(world.store.read(StateView::activeOperations)).isEmpty();
+        assertThat(simulation.store.read(StateView::activeOperations)).isEmpty();
         mvc.perform(as("operate", post(path)).header("If-Match", "\"" + current + "\""))
                 .andExpect(status().isAccepted());
     }
 
-    private String started(String path) throws Exception {
+    private String start(String path) throws Exception {
         return Objects.requireNonNull(mvc.perform(as("operate", post(path)))
                 .andExpect(status().isAccepted())
                 .andReturn()
@@ -306,7 +311,7 @@ class OperationsApiTest {
     }
 
     private Operation running() {
-        return world.store.read(StateView::activeOperations).getFirst();
+        return simulation.store.read(StateView::activeOperations).getFirst();
     }
 
     @ParameterizedTest
@@ -324,17 +329,17 @@ class OperationsApiTest {
                 "/api/v1/clusters/shop/rolling-restart    | {\"maxUnavailable\": \"50%\"}          | 400 | invalid-value       | maxUnavailable",
                 "/api/v1/clusters/shop/rolling-restart    | {\"nodes\": [\"node-1\", \"node-9\"]}  | 422 | validation-failed   | nodes[1]"
             })
-    void refusesABadRequestWithItsFieldAndACode(String path, String body, int status, String code, String field)
+    void rejectsInvalidRequestWithFieldAndCode(String path, String body, int status, String code, String field)
             throws Exception {
-        var answer = mvc.perform(as("operate", post(path))
+        var response = mvc.perform(as("operate", post(path))
                         .contentType(MediaType.APPLICATION_JSON)
                         .content(body))
                 .andExpect(status().is(status))
                 .andExpect(jsonPath("$.code").value(code));
         if (field != null) {
-            answer.andExpect(jsonPath("$.errors[0].field").value(field));
+            response.andExpect(jsonPath("$.errors[0].field").value(field));
         }
-        assertThat(world.store.read(StateView::activeOperations)).isEmpty();
+        assertThat(simulation.store.read(StateView::activeOperations)).isEmpty();
     }
 
     @ParameterizedTest
@@ -347,13 +352,13 @@ class OperationsApiTest {
                 "/api/v1/operations/00000000-0000-0000-0000-000000000001/cancel",
                 "/api/v1/operations/00000000-0000-0000-0000-000000000001/confirm"
             })
-    void commandsNeedTheScopeOperate(String path) throws Exception {
+    void commandsRequireOperateScope(String path) throws Exception {
         mvc.perform(post(path)).andExpect(status().isUnauthorized());
         mvc.perform(as("read", post(path))).andExpect(status().isForbidden());
     }
 
     @Test
-    void describesItsPathsAndMissingOperations() throws Exception {
+    void documentsPathsAndRejectsUnknownIdsAndCursors() throws Exception {
         mvc.perform(get("/v3/api-docs"))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.paths['/api/v1/clusters/{id}/rolling-restart'].post")

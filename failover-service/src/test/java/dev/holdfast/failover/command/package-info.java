@@ -1,4 +1,4 @@
-/** Tests of the API of operations. */
+/** Tests of the operations API. */
 @NullMarked
 package dev.holdfast.failover.command;
 

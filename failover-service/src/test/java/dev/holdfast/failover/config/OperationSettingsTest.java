@@ -13,8 +13,8 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class OperationSettingsTest {
 
     @Test
-    void hasTheseDefaults() {
-        assertThat(bound(Map.of()))
+    void hasExpectedDefaults() {
+        assertThat(bind(Map.of()))
                 .isEqualTo(new OperationSettings(
                         Duration.ofMillis(200),
                         Duration.ofSeconds(5),
@@ -30,14 +30,14 @@ class OperationSettingsTest {
     }
 
     @Test
-    void hasTheseNames() {
-        assertThat(bound(Map.ofEntries(
+    void bindsAllProperties() {
+        assertThat(bind(Map.ofEntries(
                         Map.entry("holdfast.operations.tick-interval", "1s"),
                         Map.entry("holdfast.operations.lease-time-to-live", "12s"),
                         Map.entry("holdfast.operations.retry-delay", "3s"),
                         Map.entry("holdfast.operations.connect-timeout", "4s"),
                         Map.entry("holdfast.operations.call-timeout", "5s"),
-                        Map.entry("holdfast.operations.order-timeout", "6s"),
+                        Map.entry("holdfast.operations.command-timeout", "6s"),
                         Map.entry("holdfast.operations.peers-timeout", "7s"),
                         Map.entry("holdfast.operations.restart-timeout", "8s"),
                         Map.entry("holdfast.operations.confirmation-timeout", "9s"),
@@ -58,15 +58,15 @@ class OperationSettingsTest {
     }
 
     @Test
-    void refusesALeaseThatRunsOutBetweenTwoLooks() {
-        assertThatThrownBy(() -> bound(Map.of("holdfast.operations.tick-interval", "4s")))
+    void rejectsLeaseThatExpiresBetweenTicks() {
+        assertThatThrownBy(() -> bind(Map.of("holdfast.operations.tick-interval", "4s")))
                 .isInstanceOf(BindException.class)
                 .rootCause()
                 .hasMessageContaining("lease-time-to-live")
                 .hasMessageContaining("three times");
     }
 
-    private static OperationSettings bound(Map<String, String> properties) {
+    private static OperationSettings bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties))
                 .bindOrCreate("holdfast.operations", OperationSettings.class);
     }

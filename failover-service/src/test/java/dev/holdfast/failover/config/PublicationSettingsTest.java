@@ -23,8 +23,8 @@ class PublicationSettingsTest {
     private static final String DNS = "holdfast.failover.dns";
 
     @Test
-    void haveTheseDefaults() {
-        assertThat(bound("holdfast.failover.publication", PublicationSettings.class, Map.of()))
+    void hasExpectedDefaults() {
+        assertThat(bind("holdfast.failover.publication", PublicationSettings.class, Map.of()))
                 .isEqualTo(new PublicationSettings(
                         Duration.ofSeconds(30), Duration.ofMillis(500), Duration.ofSeconds(30)));
         assertThat(dns(Map.of()))
@@ -37,22 +37,22 @@ class PublicationSettingsTest {
                         Optional.empty(),
                         Duration.ofSeconds(2)));
         assertThat(dns(Map.of()).toServer()).isEmpty();
-        assertThat(bound("holdfast.failover.kubernetes", KubernetesSettings.class, Map.of()))
+        assertThat(bind("holdfast.failover.kubernetes", KubernetesSettings.class, Map.of()))
                 .isEqualTo(new KubernetesSettings(false, Duration.ofSeconds(2)));
     }
 
     @Test
-    void haveTheseNames() {
-        assertThat(bound(
+    void bindsAllProperties() {
+        assertThat(bind(
                         "holdfast.failover.publication",
                         PublicationSettings.class,
                         Map.of(
-                                "holdfast.failover.publication.look-interval", "1m",
+                                "holdfast.failover.publication.resync-interval", "1m",
                                 "holdfast.failover.publication.retry-delay", "1s",
                                 "holdfast.failover.publication.max-retry-delay", "2s")))
                 .isEqualTo(
                         new PublicationSettings(Duration.ofMinutes(1), Duration.ofSeconds(1), Duration.ofSeconds(2)));
-        assertThat(bound(
+        assertThat(bind(
                         "holdfast.failover.kubernetes",
                         KubernetesSettings.class,
                         Map.of(
@@ -77,7 +77,7 @@ class PublicationSettingsTest {
     }
 
     @Test
-    void theSecretMayStandInAFileAndIsNeverShown(@TempDir Path directory) throws IOException {
+    void readsSecretFromFileAndOmitsItFromToString(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("secret"), "c2VjcmV0\n");
 
         DnsSettings inFile =
@@ -95,21 +95,21 @@ class PublicationSettingsTest {
         "k, , , secret",
         "k, c2VjcmV0, /etc/secret, secret",
     })
-    void aServerNeedsAKeyAndOneSecret(String keyName, String secret, String file, String told) {
-        Map<String, String> given = new HashMap<>();
-        given.put(DNS + ".server", "ns");
-        putIfGiven(given, "key-name", keyName);
-        putIfGiven(given, "secret", secret);
-        putIfGiven(given, "secret-file", file);
+    void serverRequiresKeyNameAndExactlyOneSecret(String keyName, String secret, String file, String expectedProperty) {
+        Map<String, String> properties = new HashMap<>();
+        properties.put(DNS + ".server", "ns");
+        putIfNotNull(properties, "key-name", keyName);
+        putIfNotNull(properties, "secret", secret);
+        putIfNotNull(properties, "secret-file", file);
 
-        assertThatThrownBy(() -> dns(given))
+        assertThatThrownBy(() -> dns(properties))
                 .isInstanceOf(BindException.class)
                 .rootCause()
-                .hasMessageContaining(DNS + "." + told);
+                .hasMessageContaining(DNS + "." + expectedProperty);
     }
 
     @Test
-    void aSecretThatCanNotBeReadStopsTheStart() {
+    void invalidOrUnreadableSecretFailsStartup() {
         DnsSettings notBase64 = dns(Map.of(DNS + ".server", "ns", DNS + ".key-name", "k", DNS + ".secret", "?"));
         DnsSettings noFile =
                 dns(Map.of(DNS + ".server", "ns", DNS + ".key-name", "k", DNS + ".secret-file", "/nowhere/secret"));
@@ -118,17 +118,17 @@ class PublicationSettingsTest {
         assertThatThrownBy(noFile::toServer).hasMessageContaining(DNS + ".secret-file");
     }
 
-    private static void putIfGiven(Map<String, String> given, String name, String value) {
+    private static void putIfNotNull(Map<String, String> properties, String name, String value) {
         if (value != null) {
-            given.put(DNS + "." + name, value);
+            properties.put(DNS + "." + name, value);
         }
     }
 
-    private static DnsSettings dns(Map<String, String> given) {
-        return bound(DNS, DnsSettings.class, given);
+    private static DnsSettings dns(Map<String, String> properties) {
+        return bind(DNS, DnsSettings.class, properties);
     }
 
-    private static <T> T bound(String prefix, Class<T> type, Map<String, String> given) {
-        return new Binder(new MapConfigurationPropertySource(given)).bindOrCreate(prefix, type);
+    private static <T> T bind(String prefix, Class<T> type, Map<String, String> properties) {
+        return new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate(prefix, type);
     }
 }

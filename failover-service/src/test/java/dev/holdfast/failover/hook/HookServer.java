@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import tools.jackson.core.type.TypeReference;
 
-/** A real server of hooks, which remembers what it was told. */
+/** A real HTTP server for hooks that records the calls it receives. */
 public final class HookServer implements AutoCloseable {
 
     private static final TypeReference<Map<String, Object>> DOCUMENT = new TypeReference<>() {};
@@ -29,11 +29,11 @@ public final class HookServer implements AutoCloseable {
     private volatile Function<Call, Integer> status = call -> 200;
     private volatile String body = "";
 
-    /** What came with a call. */
+    /** A received call. */
     public record Call(String path, String key, Optional<String> authorization, Map<String, Object> document) {
 
-        public String told(String member) {
-            return String.valueOf(document.get(member));
+        public String field(String name) {
+            return String.valueOf(document.get(name));
         }
     }
 
@@ -43,7 +43,7 @@ public final class HookServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        server.createContext("/", this::take);
+        server.createContext("/", this::handle);
         server.setExecutor(threads);
         server.start();
     }
@@ -52,17 +52,16 @@ public final class HookServer implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + path;
     }
 
-    /** From now on answers with what {@code answer} says; it may take its time. */
-    public void answers(Function<Call, Integer> answer) {
-        status = answer;
+    /** Sets the function that determines the response status. It may block. */
+    public void respondWith(Function<Call, Integer> statusFunction) {
+        status = statusFunction;
     }
 
-    /** From now on answers with this body. */
-    public void says(String words) {
-        body = words;
+    public void setResponseBody(String content) {
+        body = content;
     }
 
-    /** The calls so far, in the order in which they came. */
+    /** Returns the calls received so far, oldest first. */
     public List<Call> calls() {
         return List.copyOf(calls);
     }
@@ -71,7 +70,7 @@ public final class HookServer implements AutoCloseable {
         return calls.stream().filter(call -> call.path().equals(path)).toList();
     }
 
-    private void take(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             Call call = new Call(
                     exchange.getRequestURI().getPath(),
@@ -79,16 +78,16 @@ public final class HookServer implements AutoCloseable {
                     Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization")),
                     HoldfastJson.jsonMapper().readValue(exchange.getRequestBody(), DOCUMENT));
             calls.add(call);
-            byte[] words = body.getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(status.apply(call), words.length == 0 ? -1 : words.length);
-            if (words.length > 0) {
-                exchange.getResponseBody().write(words);
+            byte[] content = body.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(status.apply(call), content.length == 0 ? -1 : content.length);
+            if (content.length > 0) {
+                exchange.getResponseBody().write(content);
             }
         }
     }
 
-    /** An answer that comes after {@code delay}. */
-    public static int slowly(Duration delay, int status) {
+    /** Returns {@code status} after {@code delay}. */
+    public static int delayedStatus(Duration delay, int status) {
         try {
             Thread.sleep(delay);
         } catch (InterruptedException e) {

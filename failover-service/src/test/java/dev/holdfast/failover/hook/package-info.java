@@ -1,4 +1,4 @@
-/** Tests of the hooks of failovers. */
+/** Tests of failover hooks. */
 @NullMarked
 package dev.holdfast.failover.hook;
 

@@ -11,7 +11,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What can be done with the nodes of a PostgreSQL cluster, of which {@code pg-1} is the primary. */
+/** Tests operation planning for a PostgreSQL cluster whose primary is {@code pg-1}. */
 class OperationPlanTest {
 
     private static final ClusterId ORDERS = new ClusterId("orders");
@@ -40,29 +40,29 @@ class OperationPlanTest {
     private static final NodeId STANDBY = new NodeId("pg-2");
     private static final NodeId THIRD = new NodeId("pg-3");
 
-    private Synchronous claimed = new Synchronous(1, Set.of(STANDBY, THIRD));
-    private Asked parameters = new Asked(Optional.empty(), Optional.empty());
+    private SyncQuorum guaranteed = new SyncQuorum(1, Set.of(STANDBY, THIRD));
+    private RestartOptions parameters = new RestartOptions(Optional.empty(), Optional.empty());
 
     @ParameterizedTest
     @EnumSource(names = {"DRAIN", "MAINTENANCE"})
-    void thePrimaryCannotLeaveServiceEvenByForce(OperationType type) {
+    void rejectsTakingPrimaryOutOfServiceEvenWhenForced(OperationType type) {
         for (boolean force : new boolean[] {false, true}) {
             assertThat(plan(type, Optional.of(PRIMARY), force))
-                    .isInstanceOfSatisfying(OperationPlan.Refused.class, refused -> {
-                        assertThat(refused.code()).isEqualTo(ProblemCode.NODE_IS_PRIMARY);
-                        assertThat(refused.detail()).contains("switch over to another node first");
+                    .isInstanceOfSatisfying(OperationPlan.Rejected.class, rejected -> {
+                        assertThat(rejected.code()).isEqualTo(ProblemCode.NODE_IS_PRIMARY);
+                        assertThat(rejected.detail()).contains("switch over to another node first");
                     });
         }
         assertThat(plan(type, Optional.of(STANDBY), false)).isInstanceOf(OperationPlan.Ready.class);
     }
 
     @Test
-    void aPrimaryCanBeEnabled() {
+    void allowsEnablingPrimary() {
         assertThat(plan(OperationType.ENABLE, Optional.of(PRIMARY), false)).isInstanceOf(OperationPlan.Ready.class);
     }
 
     @Test
-    void aRollingRestartTakesTheStandbysFirstAndThePrimaryAfterASwitchover() {
+    void restartsStandbysFirstAndPrimaryAfterSwitchover() {
         assertThat(steps(restart(Optional.empty(), false)))
                 .containsExactly(
                         "await-standbys pg-2",
@@ -78,19 +78,19 @@ class OperationPlanTest {
     }
 
     @Test
-    void aPrimaryIsRestartedInItsPlaceOnlyWhenThatIsAskedFor() {
+    void restartsPrimaryInPlaceWhenRequested() {
         parameters = parameters.primary(PrimaryRestart.IN_PLACE);
         assertThat(steps(restart(Optional.of(PRIMARY), false)))
                 .containsExactly("await-standbys pg-1", "restart-server pg-1", "await-replication pg-1");
     }
 
     @Test
-    void aStandbyThatWritesNeedIsRestartedOnlyByForce() {
-        claimed = new Synchronous(2, Set.of(STANDBY, THIRD));
+    void restartsStandbyRequiredForQuorumOnlyWhenForced() {
+        guaranteed = new SyncQuorum(2, Set.of(STANDBY, THIRD));
         assertThat(restart(Optional.of(STANDBY), false))
-                .isInstanceOfSatisfying(OperationPlan.Refused.class, refused -> {
-                    assertThat(refused.code()).isEqualTo(ProblemCode.CLUSTER_NOT_READY);
-                    assertThat(refused.detail()).contains("pg-2 can't be spared", "force=true");
+                .isInstanceOfSatisfying(OperationPlan.Rejected.class, rejected -> {
+                    assertThat(rejected.code()).isEqualTo(ProblemCode.CLUSTER_NOT_READY);
+                    assertThat(rejected.detail()).contains("pg-2 cannot be stopped safely", "force=true");
                 });
         assertThat(restart(Optional.of(STANDBY), true)).isInstanceOf(OperationPlan.Ready.class);
         assertThat(restart(Optional.of(PRIMARY), false)).isInstanceOf(OperationPlan.Ready.class);
@@ -101,8 +101,8 @@ class OperationPlanTest {
         parameters = parameters.maxUnavailable(2);
         assertThat(restart(Optional.empty(), false))
                 .isInstanceOfSatisfying(
-                        OperationPlan.Refused.class,
-                        refused -> assertThat(refused.errors())
+                        OperationPlan.Rejected.class,
+                        rejected -> assertThat(rejected.errors())
                                 .singleElement()
                                 .satisfies(error -> assertThat(error.field()).isEqualTo("maxUnavailable")));
     }
@@ -118,21 +118,21 @@ class OperationPlanTest {
                         .toList();
     }
 
-    /** What the restart is asked with. */
-    private record Asked(Optional<Integer> maxUnavailable, Optional<PrimaryRestart> primary) {
+    /** The options of the restart request. */
+    private record RestartOptions(Optional<Integer> maxUnavailable, Optional<PrimaryRestart> primary) {
 
-        Asked maxUnavailable(int most) {
-            return new Asked(Optional.of(most), primary);
+        RestartOptions maxUnavailable(int max) {
+            return new RestartOptions(Optional.of(max), primary);
         }
 
-        Asked primary(PrimaryRestart how) {
-            return new Asked(maxUnavailable, Optional.of(how));
+        RestartOptions primary(PrimaryRestart mode) {
+            return new RestartOptions(maxUnavailable, Optional.of(mode));
         }
     }
 
     private OperationPlan plan(OperationType type, Optional<NodeId> node, boolean force) {
         return OperationPlan.of(
-                new OperationOrder(
+                new OperationSpec(
                         type,
                         node,
                         new OperationParameters(
@@ -144,22 +144,22 @@ class OperationPlanTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 parameters.primary())),
-                orders());
+                ordersCluster());
     }
 
-    private ClusterState.Members orders() {
+    private ClusterState.ClusterSnapshot ordersCluster() {
         ClusterDeclaration declared =
                 HoldfastJson.jsonMapper().readValue("{\"postgresql\": {}}", ClusterDeclaration.class);
-        PrimaryRecord initial = PrimaryRecord.initial(PRIMARY, 1, claimed, Instant.EPOCH);
+        PrimaryRecord initial = PrimaryRecord.initial(PRIMARY, 1, guaranteed, Instant.EPOCH);
         List<Node> nodes =
                 Stream.of(PRIMARY, STANDBY, THIRD).map(OperationPlanTest::node).toList();
-        return ClusterState.Members.of(
+        return ClusterState.ClusterSnapshot.of(
                 new Cluster(ORDERS, declared.settings(), new Revision(1)),
                 nodes,
                 nodes.stream().map(OperationPlanTest::healthy).toList(),
                 Optional.of(new ClusterPrimary(
                         ORDERS,
-                        initial.with(initial.reign().withSettings(claimed, claimed, 1)),
+                        initial.with(initial.primaryState().withSettings(guaranteed, guaranteed, 1)),
                         Optional.empty(),
                         new Revision(2))));
     }

@@ -1,4 +1,4 @@
-/** Tests of the decisions on operations. */
+/** Tests of the decision logic for operations. */
 @NullMarked
 package dev.holdfast.failover.operation;
 

@@ -25,248 +25,251 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the API shows of primaries, and what comes of orders about them. */
-class FailoverApiTest extends FailoverApi {
+/** Tests the primary API's responses and the effects of its requests. */
+class FailoverApiTest extends FailoverApiTestBase {
 
     @Test
-    void showsThePrimaryWithItsVersion() throws Exception {
-        settle();
+    void returnsPrimaryWithEtag() throws Exception {
+        awaitSteady();
 
-        mvc.perform(as("read", get(path("/primary"))))
+        mvc.perform(withScope("read", get(path("/primary"))))
                 .andExpect(status().isOk())
-                .andExpect(header().string("ETag", tag()))
+                .andExpect(header().string("ETag", etag()))
                 .andExpect(jsonPath("$.primary").value(db + "-a"))
                 .andExpect(jsonPath("$.phase").value("STEADY"))
                 .andExpect(jsonPath("$.epoch").value(1))
-                .andExpect(jsonPath("$.claimed.standbys", hasSize(2)));
+                .andExpect(jsonPath("$.guaranteed.standbys", hasSize(2)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/primary", "/explain"})
-    void aMissingClusterAndOneOfActiveNodesHaveNone(String what) throws Exception {
-        ClusterId active = WORLD.declareActiveActive("web" + DECLARED.incrementAndGet());
+    void returnsNotFoundForMissingOrActiveActiveCluster(String endpoint) throws Exception {
+        ClusterId active = CLUSTERS.declareActiveActive("web" + CLUSTER_COUNTER.incrementAndGet());
 
-        mvc.perform(as("read", get("/api/v1/clusters/nowhere" + what)))
+        mvc.perform(withScope("read", get("/api/v1/clusters/nowhere" + endpoint)))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("cluster-not-found"));
-        mvc.perform(as("read", get("/api/v1/clusters/" + active + what)))
+        mvc.perform(withScope("read", get("/api/v1/clusters/" + active + endpoint)))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("no-primary"));
-        mvc.perform(as("operate", post("/api/v1/clusters/" + active + "/failover")))
+        mvc.perform(withScope("operate", post("/api/v1/clusters/" + active + "/failover")))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("no-primary"));
-        WORLD.delete(active);
+        CLUSTERS.delete(active);
     }
 
     @Test
-    void aClusterThatHasNoPrimaryYetSaysWhatItWaitsFor() throws Exception {
-        WORLD.agent(db, "c").die();
+    void explainsWhyClusterIsNotBootstrapped() throws Exception {
+        CLUSTERS.agent(db, "c").crash();
 
-        mvc.perform(as("read", get(path("/primary"))))
+        mvc.perform(withScope("read", get(path("/primary"))))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("no-primary"))
                 .andExpect(jsonPath("$.detail", containsString("/explain")));
-        mvc.perform(as("read", get(path("/explain"))))
+        mvc.perform(withScope("read", get(path("/explain"))))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.primary").doesNotExist())
                 .andExpect(jsonPath("$.next[0]", containsString(db + "-c")))
-                .andExpect(jsonPath("$.silent", hasKey(db + "-c")));
-        mvc.perform(as("operate", post(path("/switchover"))))
+                .andExpect(jsonPath("$.unreachable", hasKey(db + "-c")));
+        mvc.perform(withScope("operate", post(path("/switchover"))))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("no-primary"));
     }
 
     @Test
-    void explainsWhatWouldBeDone() throws Exception {
-        settle();
-        mvc.perform(as("read", get(path("/explain"))))
+    void explainsNextDecision() throws Exception {
+        awaitSteady();
+        mvc.perform(withScope("read", get(path("/explain"))))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.primary.primary").value(db + "-a"))
                 .andExpect(jsonPath("$.verdict").value("HEALTHY"))
-                .andExpect(jsonPath("$.automaticFailover").doesNotExist())
+                .andExpect(jsonPath("$.automaticFailoverBlockedReason").doesNotExist())
                 .andExpect(jsonPath("$.nodes", hasKey(db + "-b")));
 
-        WORLD.agent(db, "b").die();
-        WORLD.agent(db, "c").die();
+        CLUSTERS.agent(db, "b").crash();
+        CLUSTERS.agent(db, "c").crash();
 
-        mvc.perform(as("read", get(path("/explain"))))
-                .andExpect(jsonPath("$.automaticFailover.code").value("TOO_FEW_STANDBYS"))
-                .andExpect(jsonPath("$.silent", hasKey(db + "-b")));
+        mvc.perform(withScope("read", get(path("/explain"))))
+                .andExpect(jsonPath("$.automaticFailoverBlockedReason.code").value("TOO_FEW_STANDBYS"))
+                .andExpect(jsonPath("$.unreachable", hasKey(db + "-b")));
     }
 
     @Test
-    void aFailoverIsTakenCarriedOutAndReported() throws Exception {
-        settle();
+    void acceptsExecutesAndReportsFailover() throws Exception {
+        awaitSteady();
 
-        command("operate", "/failover", "{\"target\": \"%s-c\", \"reason\": \"disk\"}".formatted(db))
+        postAs("operate", "/failover", "{\"target\": \"%s-c\", \"reason\": \"disk\"}".formatted(db))
                 .andExpect(status().isAccepted())
                 .andExpect(header().string("Location", path("/primary")))
-                .andExpect(header().string("ETag", tag()))
+                .andExpect(header().string("ETag", etag()))
                 .andExpect(jsonPath("$.phase").value("FENCING"))
                 .andExpect(jsonPath("$.epoch").value(2))
-                .andExpect(jsonPath("$.handover.kind").value("MANUAL_FAILOVER"))
-                .andExpect(jsonPath("$.handover.cause").value("a-operate asked: disk"));
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
+                .andExpect(jsonPath("$.activeFailover.kind").value("MANUAL_FAILOVER"))
+                .andExpect(jsonPath("$.activeFailover.cause").value("requested by a-operate: disk"));
+        mvc.perform(withScope("read", get("/api/v1/failovers/" + db + "-failover-2")))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.state").value("RUNNING"));
-        sweepUntil(() -> WORLD.isWhole(db));
+        reconcileUntil(() -> CLUSTERS.isFullyRecovered(db));
 
-        assertThat(WORLD.agent(db, "c").isPrimary()).isTrue();
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
+        assertThat(CLUSTERS.agent(db, "c").isPrimary()).isTrue();
+        mvc.perform(withScope("read", get("/api/v1/failovers/" + db + "-failover-2")))
                 .andExpect(jsonPath("$.state").value("COMPLETED"))
                 .andExpect(jsonPath("$.kind").value("MANUAL_FAILOVER"))
                 .andExpect(jsonPath("$.startedBy").value("a-operate"))
-                .andExpect(jsonPath("$.former").value(db + "-a"))
+                .andExpect(jsonPath("$.formerPrimary").value(db + "-a"))
                 .andExpect(jsonPath("$.primary").value(db + "-c"))
-                .andExpect(jsonPath("$.loss").value("no acknowledged write"))
+                .andExpect(jsonPath("$.dataLossSummary").value("no acknowledged write"))
                 .andExpect(jsonPath("$.outage").exists())
                 .andExpect(jsonPath("$.phases[0].name").value("fence"));
     }
 
     @Test
-    void aSwitchoverKeepsItsReason() throws Exception {
-        settle();
+    void recordsSwitchoverReason() throws Exception {
+        awaitSteady();
 
-        command("operate", "/switchover", "{\"reason\": \"new kernel\"}")
+        postAs("operate", "/switchover", "{\"reason\": \"new kernel\"}")
                 .andExpect(status().isAccepted())
-                .andExpect(jsonPath("$.handover.kind").value("SWITCHOVER"))
-                .andExpect(jsonPath("$.handover.cause").value("a-operate asked: new kernel"));
-        command("operate", "/failover/cancel", "").andExpect(status().isAccepted());
+                .andExpect(jsonPath("$.activeFailover.kind").value("SWITCHOVER"))
+                .andExpect(jsonPath("$.activeFailover.cause").value("requested by a-operate: new kernel"));
+        postAs("operate", "/failover/cancel", "").andExpect(status().isAccepted());
 
-        assertThat(WORLD.types(db)).contains(EventType.FAILOVER_CANCELLED);
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
+        assertThat(CLUSTERS.eventTypes(db)).contains(EventType.FAILOVER_CANCELLED);
+        mvc.perform(withScope("read", get("/api/v1/failovers/" + db + "-failover-2")))
                 .andExpect(jsonPath("$.state").value("CANCELLED"));
     }
 
     @Test
-    void aSwitchoverAtATimeIsShownAndCanBeTakenBack() throws Exception {
-        settle();
-        Instant at = WORLD.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
+    void showsAndCancelsScheduledSwitchover() throws Exception {
+        awaitSteady();
+        Instant at = CLUSTERS.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.SECONDS);
         String body = "{\"at\": \"%s\", \"target\": \"%s-c\", \"reason\": \"new kernel\"}".formatted(at, db);
 
-        command("operate", "/switchover?dryRun=true", body)
+        postAs("operate", "/switchover?dryRun=true", body)
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.scheduled.at").value(at.toString()));
-        assertThat(WORLD.primary(db).scheduled()).isEmpty();
-        keyed("four", "/switchover", body)
+        assertThat(CLUSTERS.primary(db).scheduled()).isEmpty();
+        postWithIdempotencyKey("four", "/switchover", body)
                 .andExpect(status().isAccepted())
-                .andExpect(header().string("ETag", tag()))
+                .andExpect(header().string("ETag", etag()))
                 .andExpect(jsonPath("$.phase").value("STEADY"))
                 .andExpect(jsonPath("$.scheduled.by").value("a-operate"))
                 .andExpect(jsonPath("$.scheduled.from").value(db + "-a"))
                 .andExpect(jsonPath("$.scheduled.target").value(db + "-c"))
                 .andExpect(jsonPath("$.scheduled.reason").value("new kernel"));
-        keyed("four", "/switchover", body)
+        postWithIdempotencyKey("four", "/switchover", body)
                 .andExpect(status().isAccepted())
                 .andExpect(header().string("Idempotent-Replayed", "true"));
-        refused("/switchover", body, "OPERATION_RUNS", "a-operate has scheduled a switchover for " + at);
-        mvc.perform(as("read", get(path("/primary"))))
+        assertRejected(
+                "/switchover", body, "OPERATION_IN_PROGRESS", "a-operate has already scheduled a switchover for " + at);
+        mvc.perform(withScope("read", get(path("/primary"))))
                 .andExpect(jsonPath("$.scheduled.at").value(at.toString()));
 
-        command("operate", "/switchover/cancel", "")
+        postAs("operate", "/switchover/cancel", "")
                 .andExpect(status().isAccepted())
                 .andExpect(jsonPath("$.scheduled").doesNotExist());
-        refused("/switchover/cancel", "", "NOTHING_RUNS", "no switchover is scheduled");
+        assertRejected("/switchover/cancel", "", "NO_FAILOVER_IN_PROGRESS", "no switchover is scheduled");
 
-        assertThat(WORLD.types(db)).containsOnlyOnce(EventType.SWITCHOVER_SCHEDULED, EventType.SWITCHOVER_UNSCHEDULED);
+        assertThat(CLUSTERS.eventTypes(db))
+                .containsOnlyOnce(EventType.SWITCHOVER_SCHEDULED, EventType.SWITCHOVER_UNSCHEDULED);
     }
 
     @ParameterizedTest
     @CsvSource({"-PT1S", "PT0S", "P31D"})
-    void aSwitchoverIsScheduledForTheNextThirtyDaysOnly(Duration ahead) throws Exception {
-        settle();
-        command(
+    void rejectsScheduleOutsideNextThirtyDays(Duration ahead) throws Exception {
+        awaitSteady();
+        postAs(
                         "operate",
                         "/switchover",
-                        "{\"at\": \"%s\"}".formatted(WORLD.now().plus(ahead)))
+                        "{\"at\": \"%s\"}".formatted(CLUSTERS.now().plus(ahead)))
                 .andExpect(status().is(422))
                 .andExpect(jsonPath("$.errors[0].field").value("at"));
-        assertThat(WORLD.primary(db).scheduled()).isEmpty();
+        assertThat(CLUSTERS.primary(db).scheduled()).isEmpty();
     }
 
     @Test
-    void aSwitchoverThatCanNeverBeIsNotScheduled() throws Exception {
-        settle();
-        Instant at = WORLD.now().plus(Duration.ofHours(1));
-        refused(
+    void rejectsSchedulingInvalidSwitchover() throws Exception {
+        awaitSteady();
+        Instant at = CLUSTERS.now().plus(Duration.ofHours(1));
+        assertRejected(
                 "/switchover",
                 "{\"at\": \"%s\", \"target\": \"%s-a\"}".formatted(at, db),
                 "NO_CANDIDATE",
-                "is the primary already");
-        refused("/switchover", "{\"at\": \"%s\", \"epoch\": 9}".formatted(at), "STALE_EPOCH", "made for epoch 9");
-        command("operate", "/switchover", "{\"at\": \"%s\", \"target\": \"db-x\"}".formatted(at))
+                "is already the primary");
+        assertRejected("/switchover", "{\"at\": \"%s\", \"epoch\": 9}".formatted(at), "STALE_EPOCH", "is for epoch 9");
+        postAs("operate", "/switchover", "{\"at\": \"%s\", \"target\": \"db-x\"}".formatted(at))
                 .andExpect(status().is(422))
                 .andExpect(jsonPath("$.errors[0].field").value("target"));
-        command("operate", "/switchover", "{\"at\": \"tomorrow\"}")
+        postAs("operate", "/switchover", "{\"at\": \"tomorrow\"}")
                 .andExpect(status().isBadRequest())
                 .andExpect(jsonPath("$.errors[0].field").value("at"));
     }
 
     @Test
-    void refusalsHaveACodeAndASentenceAndAreJournaled() throws Exception {
-        settle();
-        refused("/failover/cancel", "", "NOTHING_RUNS", "no operation runs");
-        refused("/failover", "{\"epoch\": 7}", "STALE_EPOCH", "made for epoch 7");
-        refused("/failover", "{\"target\": \"%s-a\"}".formatted(db), "NO_CANDIDATE", "is the primary already");
-        WORLD.agent(db, "c").die();
-        refused("/switchover", "{\"target\": \"%s-c\"}".formatted(db), "NO_CANDIDATE", "doesn't answer");
-        WORLD.agent(db, "b").die();
-        refused("/failover", "{}", "TOO_FEW_STANDBYS", "have to be detached");
-        WORLD.agent(db, "a").die();
-        refused("/switchover", "{}", "PRIMARY_NOT_WELL", "may be lost");
-        WORLD.agent(db, "b").comeBack();
-        WORLD.agent(db, "b").state = PostgresState.RUNNING;
-        WORLD.agent(db, "c").comeBack();
-        WORLD.agent(db, "c").state = PostgresState.RUNNING;
-        command("operate", "/failover", "{}").andExpect(status().isAccepted());
-        refused("/switchover", "{}", "OPERATION_RUNS", "one operation at a time");
+    void rejectionsHaveCodeAndDetailAndAreJournaled() throws Exception {
+        awaitSteady();
+        assertRejected("/failover/cancel", "", "NO_FAILOVER_IN_PROGRESS", "no failover or switchover is in progress");
+        assertRejected("/failover", "{\"epoch\": 7}", "STALE_EPOCH", "is for epoch 7");
+        assertRejected("/failover", "{\"target\": \"%s-a\"}".formatted(db), "NO_CANDIDATE", "is already the primary");
+        CLUSTERS.agent(db, "c").crash();
+        assertRejected("/switchover", "{\"target\": \"%s-c\"}".formatted(db), "NO_CANDIDATE", "is unreachable");
+        CLUSTERS.agent(db, "b").crash();
+        assertRejected("/failover", "{}", "TOO_FEW_STANDBYS", "must be detached");
+        CLUSTERS.agent(db, "a").crash();
+        assertRejected("/switchover", "{}", "PRIMARY_UNHEALTHY", "may have failed");
+        CLUSTERS.agent(db, "b").reconnect();
+        CLUSTERS.agent(db, "b").state = PostgresState.RUNNING;
+        CLUSTERS.agent(db, "c").reconnect();
+        CLUSTERS.agent(db, "c").state = PostgresState.RUNNING;
+        postAs("operate", "/failover", "{}").andExpect(status().isAccepted());
+        assertRejected("/switchover", "{}", "OPERATION_IN_PROGRESS", "only one operation can run at a time");
 
-        assertThat(WORLD.events(db))
-                .filteredOn(event -> event.entry().type() == EventType.FAILOVER_REFUSED)
+        assertThat(CLUSTERS.events(db))
+                .filteredOn(event -> event.entry().type() == EventType.FAILOVER_REJECTED)
                 .hasSize(7)
                 .allSatisfy(event -> assertThat(event.entry().actor()).isEqualTo("a-operate"));
     }
 
     @Test
-    void aPausedClusterSaysSoUntilItIsResumed() throws Exception {
-        settle();
-        command("operate", "/failover/pause", "{\"reason\": \"upgrade\"}")
+    void showsPauseUntilResumed() throws Exception {
+        awaitSteady();
+        postAs("operate", "/failover/pause", "{\"reason\": \"upgrade\"}")
                 .andExpect(status().isAccepted())
                 .andExpect(jsonPath("$.paused.by").value("a-operate"))
                 .andExpect(jsonPath("$.paused.reason").value("upgrade"));
-        mvc.perform(as("read", get(path("/explain"))))
-                .andExpect(jsonPath("$.automaticFailover.code").value("PAUSED"));
+        mvc.perform(withScope("read", get(path("/explain"))))
+                .andExpect(jsonPath("$.automaticFailoverBlockedReason.code").value("PAUSED"));
 
-        command("operate", "/failover/resume", "")
+        postAs("operate", "/failover/resume", "")
                 .andExpect(status().isAccepted())
                 .andExpect(jsonPath("$.paused").doesNotExist());
-        command("operate", "/failover/resume", "").andExpect(status().isAccepted());
+        postAs("operate", "/failover/resume", "").andExpect(status().isAccepted());
 
-        assertThat(WORLD.types(db)).containsOnlyOnce(EventType.FAILOVER_PAUSED, EventType.FAILOVER_RESUMED);
+        assertThat(CLUSTERS.eventTypes(db)).containsOnlyOnce(EventType.FAILOVER_PAUSED, EventType.FAILOVER_RESUMED);
     }
 
     @Test
-    void allClustersArePausedUntilTheyAreResumed() throws Exception {
-        settle();
+    void globalPauseAppliesUntilResumed() throws Exception {
+        awaitSteady();
         String pause = "/api/v1/failovers/pause";
         String resume = "/api/v1/failovers/resume";
-        String unpaused = tag();
-        mvc.perform(as("read", get(pause)))
+        String unpaused = etag();
+        mvc.perform(withScope("read", get(pause)))
                 .andExpect(status().isOk())
                 .andExpect(header().doesNotExist("ETag"))
                 .andExpect(jsonPath("$.paused").doesNotExist());
-        mvc.perform(with("{\"reason\": \"storm\"}", as("read", post(pause)))).andExpect(status().isForbidden());
-        mvc.perform(with("{}", as("operate", post(pause))))
+        mvc.perform(withBody("{\"reason\": \"storm\"}", withScope("read", post(pause))))
+                .andExpect(status().isForbidden());
+        mvc.perform(withBody("{}", withScope("operate", post(pause))))
                 .andExpect(status().is(422))
                 .andExpect(jsonPath("$.errors[0].field").value("reason"));
         Revision before = revision();
-        mvc.perform(with("{\"reason\": \"storm\"}", as("operate", post(pause + "?dryRun=true"))))
+        mvc.perform(withBody("{\"reason\": \"storm\"}", withScope("operate", post(pause + "?dryRun=true"))))
                 .andExpect(status().isOk())
                 .andExpect(header().string("Holdfast-Dry-Run", "true"));
         assertThat(revision()).isEqualTo(before);
 
-        for (int time = 0; time < 2; time++) {
-            mvc.perform(with("{\"reason\": \"storm\"}", as("operate", post(pause)))
+        for (int attempt = 0; attempt < 2; attempt++) {
+            mvc.perform(withBody("{\"reason\": \"storm\"}", withScope("operate", post(pause)))
                             .header("Idempotency-Key", "pause"))
                     .andExpect(status().isOk())
                     .andExpect(header().string("ETag", "\"" + before.next() + "\""))
@@ -274,39 +277,39 @@ class FailoverApiTest extends FailoverApi {
                     .andExpect(jsonPath("$.paused.reason").value("storm"));
         }
         assertThat(revision()).isEqualTo(before.next());
-        mvc.perform(as("read", get(pause)))
+        mvc.perform(withScope("read", get(pause)))
                 .andExpect(jsonPath("$.paused.reason").value("storm"));
-        mvc.perform(as("read", get(path("/primary"))).header("If-None-Match", unpaused))
+        mvc.perform(withScope("read", get(path("/primary"))).header("If-None-Match", unpaused))
                 .andExpect(status().isOk())
                 .andExpect(header().string("ETag", "\"" + before.next() + "\""))
                 .andExpect(jsonPath("$.paused").doesNotExist())
-                .andExpect(jsonPath("$.pausedEverywhere.reason").value("storm"));
-        mvc.perform(as("read", get(path("/explain"))))
-                .andExpect(jsonPath("$.automaticFailover.code").value("PAUSED"));
+                .andExpect(jsonPath("$.globalPause.reason").value("storm"));
+        mvc.perform(withScope("read", get(path("/explain"))))
+                .andExpect(jsonPath("$.automaticFailoverBlockedReason.code").value("PAUSED"));
 
-        mvc.perform(as("operate", post(resume)).header("If-Match", unpaused))
+        mvc.perform(withScope("operate", post(resume)).header("If-Match", unpaused))
                 .andExpect(status().isPreconditionFailed());
-        for (int time = 0; time < 2; time++) {
-            mvc.perform(as("operate", post(resume)))
+        for (int attempt = 0; attempt < 2; attempt++) {
+            mvc.perform(withScope("operate", post(resume)))
                     .andExpect(status().isOk())
                     .andExpect(jsonPath("$.paused").doesNotExist());
         }
         assertThat(revision()).isEqualTo(before.next().next());
-        mvc.perform(as("read", get(path("/primary"))))
+        mvc.perform(withScope("read", get(path("/primary"))))
                 .andExpect(header().string("ETag", unpaused))
-                .andExpect(jsonPath("$.pausedEverywhere").doesNotExist());
+                .andExpect(jsonPath("$.globalPause").doesNotExist());
     }
 
     @Test
-    void failoversAreListedNewestFirstAPageAtATime() throws Exception {
-        settle();
+    void paginatesFailoversNewestFirst() throws Exception {
+        awaitSteady();
         for (int round = 0; round < 3; round++) {
-            command("operate", "/switchover", "{}").andExpect(status().isAccepted());
-            sweepUntil(() -> WORLD.isWhole(db));
+            postAs("operate", "/switchover", "{}").andExpect(status().isAccepted());
+            reconcileUntil(() -> CLUSTERS.isFullyRecovered(db));
         }
         String list = "/api/v1/failovers?limit=2&cluster=" + db;
         String next = JsonPath.read(
-                mvc.perform(as("read", get(list)))
+                mvc.perform(withScope("read", get(list)))
                         .andExpect(status().isOk())
                         .andExpect(jsonPath("$.items[*].id", contains(db + "-failover-4", db + "-failover-3")))
                         .andExpect(jsonPath("$.items[*].state", contains("COMPLETED", "COMPLETED")))
@@ -315,16 +318,17 @@ class FailoverApiTest extends FailoverApi {
                         .getContentAsString(),
                 "$.next");
 
-        mvc.perform(as("read", get(list + "&after=" + next)))
+        mvc.perform(withScope("read", get(list + "&after=" + next)))
                 .andExpect(jsonPath("$.items[*].id", contains(db + "-failover-2")))
                 .andExpect(jsonPath("$.next").doesNotExist());
-        mvc.perform(as("read", get("/api/v1/failovers")))
+        mvc.perform(withScope("read", get("/api/v1/failovers")))
                 .andExpect(jsonPath("$.items[*].id", hasItem(db + "-failover-2")));
-        mvc.perform(as("read", get("/api/v1/failovers?cluster=other"))).andExpect(jsonPath("$.items", hasSize(0)));
-        mvc.perform(as("read", get("/api/v1/failovers?after=x")))
+        mvc.perform(withScope("read", get("/api/v1/failovers?cluster=other")))
+                .andExpect(jsonPath("$.items", hasSize(0)));
+        mvc.perform(withScope("read", get("/api/v1/failovers?after=x")))
                 .andExpect(status().isBadRequest())
                 .andExpect(jsonPath("$.errors[0].field").value("after"));
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-99")))
+        mvc.perform(withScope("read", get("/api/v1/failovers/" + db + "-failover-99")))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("failover-not-found"));
     }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.ResultActions;
 
-/** Who may give orders about primaries and in which form; what a repetition and a dry run of them do. */
-class FailoverRequestsTest extends FailoverApi {
+/** Tests authorization, validation, idempotency and dry runs of failover requests. */
+class FailoverRequestsTest extends FailoverApiTestBase {
 
     @ParameterizedTest
     @ValueSource(
@@ -34,38 +34,38 @@ class FailoverRequestsTest extends FailoverApi {
                 "/failover/pause",
                 "/failover/resume"
             })
-    void whoMayOnlyReadGivesNoOrders(String command) throws Exception {
+    void rejectsWritesWithReadScope(String command) throws Exception {
         Revision before = revision();
         mvc.perform(post(path(command))).andExpect(status().isUnauthorized());
-        command("read", command, "{\"reason\": \"no\"}")
+        postAs("read", command, "{\"reason\": \"no\"}")
                 .andExpect(status().isForbidden())
                 .andExpect(jsonPath("$.code").value("forbidden"));
         assertThat(revision()).isEqualTo(before);
     }
 
     @Test
-    void onlyAnAdministratorWithAReasonAllowsTheLossOfData() throws Exception {
-        settle();
-        command("operate", "/failover", "{\"allowDataLoss\": true, \"reason\": \"the disks burn\"}")
+    void allowDataLossRequiresAdminScopeAndReason() throws Exception {
+        awaitSteady();
+        postAs("operate", "/failover", "{\"allowDataLoss\": true, \"reason\": \"disk failure\"}")
                 .andExpect(status().isForbidden())
                 .andExpect(jsonPath("$.detail", containsString("allowDataLoss")));
-        command("admin", "/failover", "{\"allowDataLoss\": true}")
+        postAs("admin", "/failover", "{\"allowDataLoss\": true}")
                 .andExpect(status().is(422))
                 .andExpect(jsonPath("$.errors[0].field").value("reason"))
                 .andExpect(jsonPath("$.errors[0].message", containsString("allowDataLoss")));
-        command(
+        postAs(
                         "admin",
                         "/failover",
                         "{\"allowDataLoss\": true, \"target\": \"%s-a\", \"reason\": \"why\"}".formatted(db))
                 .andExpect(status().isConflict())
-                .andExpect(jsonPath("$.refusal").value("NO_CANDIDATE"));
-        assertThat(WORLD.epoch(db)).isEqualTo(1);
+                .andExpect(jsonPath("$.rejection").value("NO_CANDIDATE"));
+        assertThat(CLUSTERS.epoch(db)).isEqualTo(1);
 
-        command("admin", "/failover", "{\"allowDataLoss\": true, \"reason\": \"the disks burn\"}")
+        postAs("admin", "/failover", "{\"allowDataLoss\": true, \"reason\": \"disk failure\"}")
                 .andExpect(status().isAccepted())
-                .andExpect(jsonPath("$.handover.allowDataLoss").value("the disks burn"));
-        mvc.perform(as("read", get("/api/v1/failovers/" + db + "-failover-2")))
-                .andExpect(jsonPath("$.allowDataLoss").value("the disks burn"));
+                .andExpect(jsonPath("$.activeFailover.allowDataLoss").value("disk failure"));
+        mvc.perform(withScope("read", get("/api/v1/failovers/" + db + "-failover-2")))
+                .andExpect(jsonPath("$.allowDataLoss").value("disk failure"));
     }
 
     @ParameterizedTest
@@ -76,76 +76,76 @@ class FailoverRequestsTest extends FailoverApi {
         "/failover/pause, '{\"reason\": \"upgrade\"}'",
         "/failover/resume, ''"
     })
-    void insistsOnTheVersionThatIfMatchNames(String command, String body) throws Exception {
-        settle();
+    void enforcesIfMatch(String command, String body) throws Exception {
+        awaitSteady();
         Revision before = revision();
-        mvc.perform(with(body, as("operate", post(path(command)))).header("If-Match", "\"1\""))
+        mvc.perform(withBody(body, withScope("operate", post(path(command)))).header("If-Match", "\"1\""))
                 .andExpect(status().isPreconditionFailed())
                 .andExpect(jsonPath("$.code").value("stale-version"))
                 .andExpect(jsonPath("$.errors[0].field").value("If-Match"));
         assertThat(revision()).isEqualTo(before);
-        mvc.perform(with(body, as("operate", post(path(command)))).header("If-Match", tag()))
+        mvc.perform(withBody(body, withScope("operate", post(path(command)))).header("If-Match", etag()))
                 .andExpect(status().isAccepted());
     }
 
     @Test
-    void aRepeatedRequestHasOneEffectAndOneAnswer() throws Exception {
-        settle();
-        String first = keyed("one", "/switchover", "{}")
+    void replaysResponseForRepeatedIdempotencyKey() throws Exception {
+        awaitSteady();
+        String first = postWithIdempotencyKey("one", "/switchover", "{}")
                 .andExpect(status().isAccepted())
                 .andExpect(header().doesNotExist("Idempotent-Replayed"))
                 .andReturn()
                 .getResponse()
                 .getContentAsString();
-        sweepUntil(() -> WORLD.isWhole(db));
+        reconcileUntil(() -> CLUSTERS.isFullyRecovered(db));
 
-        keyed("one", "/switchover", "{}")
+        postWithIdempotencyKey("one", "/switchover", "{}")
                 .andExpect(status().isAccepted())
                 .andExpect(header().string("Idempotent-Replayed", "true"))
                 .andExpect(content().json(first));
-        keyed("one", "/switchover", "{\"reason\": \"another\"}")
+        postWithIdempotencyKey("one", "/switchover", "{\"reason\": \"another\"}")
                 .andExpect(status().is(422))
                 .andExpect(jsonPath("$.code").value("idempotency-key-reused"));
 
-        assertThat(WORLD.types(db)).containsOnlyOnce(EventType.FAILOVER_STARTED);
+        assertThat(CLUSTERS.eventTypes(db)).containsOnlyOnce(EventType.FAILOVER_STARTED);
     }
 
     @Test
-    void aRepeatedRequestThatWasRefusedStaysRefused() throws Exception {
-        settle();
-        keyed("two", "/failover/cancel", "")
+    void replaysRejectionForRepeatedIdempotencyKey() throws Exception {
+        awaitSteady();
+        postWithIdempotencyKey("two", "/failover/cancel", "")
                 .andExpect(status().isConflict())
-                .andExpect(jsonPath("$.refusal").value("NOTHING_RUNS"));
-        command("operate", "/switchover", "{}").andExpect(status().isAccepted());
+                .andExpect(jsonPath("$.rejection").value("NO_FAILOVER_IN_PROGRESS"));
+        postAs("operate", "/switchover", "{}").andExpect(status().isAccepted());
 
-        // Now there would be something to cancel; but what the caller was told must stay true.
-        keyed("two", "/failover/cancel", "")
+        // There is now something to cancel, but the repeated request must get its original response.
+        postWithIdempotencyKey("two", "/failover/cancel", "")
                 .andExpect(status().isConflict())
                 .andExpect(header().string("Idempotent-Replayed", "true"))
                 .andExpect(content().contentType(MediaType.APPLICATION_PROBLEM_JSON))
-                .andExpect(jsonPath("$.code").value("failover-refused"))
-                .andExpect(jsonPath("$.refusal").value("NOTHING_RUNS"));
+                .andExpect(jsonPath("$.code").value("failover-rejected"))
+                .andExpect(jsonPath("$.rejection").value("NO_FAILOVER_IN_PROGRESS"));
 
-        assertThat(WORLD.phase(db)).isEqualTo(FailoverPhase.FENCING);
-        assertThat(WORLD.types(db)).containsOnlyOnce(EventType.FAILOVER_REFUSED);
+        assertThat(CLUSTERS.phase(db)).isEqualTo(FailoverPhase.FENCING);
+        assertThat(CLUSTERS.eventTypes(db)).containsOnlyOnce(EventType.FAILOVER_REJECTED);
     }
 
     @Test
-    void aDryRunTellsWhatWouldBeAndChangesNothing() throws Exception {
-        settle();
+    void dryRunReturnsResultWithoutChanges() throws Exception {
+        awaitSteady();
         Revision before = revision();
 
-        command("operate", "/failover?dryRun=true", "{}")
+        postAs("operate", "/failover?dryRun=true", "{}")
                 .andExpect(status().isOk())
                 .andExpect(header().string("Holdfast-Dry-Run", "true"))
                 .andExpect(jsonPath("$.phase").value("FENCING"));
-        command("operate", "/failover/pause?dryRun=true", "{\"reason\": \"upgrade\"}")
+        postAs("operate", "/failover/pause?dryRun=true", "{\"reason\": \"upgrade\"}")
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.paused.reason").value("upgrade"));
-        command("operate", "/failover/cancel?dryRun=true", "")
+        postAs("operate", "/failover/cancel?dryRun=true", "")
                 .andExpect(status().isConflict())
-                .andExpect(jsonPath("$.refusal").value("NOTHING_RUNS"));
-        keyed("three", "/failover/cancel?dryRun=true", "").andExpect(status().isConflict());
+                .andExpect(jsonPath("$.rejection").value("NO_FAILOVER_IN_PROGRESS"));
+        postWithIdempotencyKey("three", "/failover/cancel?dryRun=true", "").andExpect(status().isConflict());
 
         assertThat(revision()).isEqualTo(before);
     }
@@ -165,12 +165,12 @@ class FailoverRequestsTest extends FailoverApi {
                 "/failover       | {\"target\": \"db-x\"}             | 422 | validation-failed  | target",
                 "/switchover     | {\"target\": \"db-x\"}             | 422 | validation-failed  | target"
             })
-    void refusesABadRequestWithItsFieldAndACode(String command, String body, int status, String code, String field)
+    void rejectsInvalidRequestWithFieldAndCode(String command, String body, int status, String code, String field)
             throws Exception {
-        settle();
+        awaitSteady();
         Revision before = revision();
 
-        command("operate", command, body)
+        postAs("operate", command, body)
                 .andExpect(status().is(status))
                 .andExpect(jsonPath("$.code").value(code))
                 .andExpect(jsonPath("$.errors[0].field").value(field));
@@ -179,14 +179,14 @@ class FailoverRequestsTest extends FailoverApi {
     }
 
     @Test
-    void anUnknownTargetIsToldTheNodesThereAre() throws Exception {
-        settle();
-        command("operate", "/switchover", "{\"target\": \"db-x\"}")
+    void listsValidNodesForUnknownTarget() throws Exception {
+        awaitSteady();
+        postAs("operate", "/switchover", "{\"target\": \"db-x\"}")
                 .andExpect(jsonPath("$.detail", containsString("%1$s-a, %1$s-b, %1$s-c".formatted(db))));
     }
 
     @Test
-    void describesItsPaths() throws Exception {
+    void describesPathsInOpenApiDocument() throws Exception {
         ResultActions described = mvc.perform(get("/v3/api-docs")).andExpect(status().isOk());
         for (String command :
                 List.of("failover", "switchover", "switchover/cancel", "failover/cancel", "failover/pause")) {
@@ -198,7 +198,7 @@ class FailoverRequestsTest extends FailoverApi {
         }
         described.andExpect(
                 jsonPath("$.paths['/api/v1/clusters/{id}/explain'].get").exists());
-        described.andExpect(jsonPath("$.components.schemas['dev.holdfast.api.problem.Problem'].properties.refusal")
+        described.andExpect(jsonPath("$.components.schemas['dev.holdfast.api.problem.Problem'].properties.rejection")
                 .exists());
     }
 }

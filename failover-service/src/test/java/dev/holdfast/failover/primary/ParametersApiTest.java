@@ -7,91 +7,96 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import dev.holdfast.api.agent.OrderAction;
+import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.Servicing.Rollout.Stage;
+import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.ResultActions;
 
-/** Declared parameters come to pretended servers, and the API shows how. */
-class ParametersApiTest extends FailoverApi {
+/** Tests the rollout of declared parameters to fake servers, and its status in the API. */
+class ParametersApiTest extends FailoverApiTestBase {
 
     private Optional<Stage> stage() {
-        return WORLD.primary(db).record().servicing().rollout().map(rollout -> rollout.stage());
+        return CLUSTERS.primary(db).record().maintenanceTasks().rollout().map(rollout -> rollout.stage());
     }
 
     private boolean wasConfigured(String letter) {
-        return WORLD.agent(db, letter).obeyed.stream()
-                .anyMatch(order -> order.action() instanceof OrderAction.Configure);
+        return CLUSTERS.agent(db, letter).receivedCommands.stream()
+                .anyMatch(command -> command.action() instanceof CommandAction.Configure);
     }
 
-    private ResultActions shown() throws Exception {
-        return mvc.perform(as("read", get(path("/parameters")))).andExpect(status().isOk());
+    private ResultActions getParameters() throws Exception {
+        return mvc.perform(withScope("read", get(path("/parameters")))).andExpect(status().isOk());
     }
 
     @Test
-    void everyServerGetsWhatTheClusterDeclares() throws Exception {
-        settle();
-        shown().andExpect(jsonPath("$.rollout").doesNotExist())
+    void appliesDeclaredParametersToEveryServer() throws Exception {
+        awaitSteady();
+        getParameters()
+                .andExpect(jsonPath("$.rollout").doesNotExist())
                 .andExpect(jsonPath("$.nodes[0].current").value(true));
 
-        WORLD.declareParameters(db, Map.of("work_mem", "8MB"));
-        shown().andExpect(jsonPath("$.declared.work_mem").value("8MB"))
+        CLUSTERS.declareParameters(db, Map.of("work_mem", "8MB"));
+        getParameters()
+                .andExpect(jsonPath("$.declared.work_mem").value("8MB"))
                 .andExpect(jsonPath("$.nodes[0].current").value(false));
-        sweepUntil(() -> stage().equals(Optional.of(Stage.DONE)));
+        reconcileUntil(() -> stage().equals(Optional.of(Stage.DONE)));
 
-        shown().andExpect(jsonPath("$.rollout.stage").value("DONE"))
+        getParameters()
+                .andExpect(jsonPath("$.rollout.stage").value("DONE"))
                 .andExpect(jsonPath("$.nodes.length()").value(3))
                 .andExpect(jsonPath("$.nodes[0].current").value(true))
                 .andExpect(jsonPath("$.nodes[2].current").value(true));
-        assertThat(WORLD.types(db))
+        assertThat(CLUSTERS.eventTypes(db))
                 .containsSubsequence(EventType.PARAMETERS_ROLLOUT_STARTED, EventType.PARAMETERS_ROLLED_OUT);
     }
 
     @Test
-    void aWrongOneStopsAtTheFirstStandbyAndIsNamed() throws Exception {
-        settle();
-        WORLD.agent(db, "b").refusedParameter = "wrok_mem";
+    void stopsRolloutAtFirstStandbyAndNamesInvalidParameter() throws Exception {
+        awaitSteady();
+        CLUSTERS.agent(db, "b").rejectedParameter = "wrok_mem";
 
-        WORLD.declareParameters(db, Map.of("wrok_mem", "8MB"));
-        sweepUntil(() -> stage().equals(Optional.of(Stage.STOPPED)));
+        CLUSTERS.declareParameters(db, Map.of("wrok_mem", "8MB"));
+        reconcileUntil(() -> stage().equals(Optional.of(Stage.STOPPED)));
 
-        shown().andExpect(jsonPath("$.rollout.detail", containsString("wrok_mem is wrong")))
-                .andExpect(jsonPath("$.nodes[1].parameters.refused.reason").value("wrok_mem is wrong"));
+        getParameters()
+                .andExpect(jsonPath("$.rollout.detail", containsString("wrok_mem is invalid")))
+                .andExpect(jsonPath("$.nodes[1].parameters.rejected.reason").value("wrok_mem is invalid"));
         assertThat(wasConfigured("c")).isFalse();
         assertThat(wasConfigured("a")).isFalse();
-        assertThat(WORLD.types(db)).containsOnlyOnce(EventType.PARAMETERS_REFUSED);
+        assertThat(CLUSTERS.eventTypes(db)).containsOnlyOnce(EventType.PARAMETERS_REJECTED);
     }
 
     @Test
-    void aSilentAgentIsShownAsSuch() throws Exception {
-        settle();
-        WORLD.agent(db, "c").die();
-        shown().andExpect(jsonPath("$.nodes[2].silent", containsString("can't be reached")))
+    void showsErrorForUnreachableAgent() throws Exception {
+        awaitSteady();
+        CLUSTERS.agent(db, "c").crash();
+        getParameters()
+                .andExpect(jsonPath("$.nodes[2].error", containsString("is unreachable")))
                 .andExpect(jsonPath("$.nodes[2].current").value(false));
     }
 
     @Test
-    void everyServerReadsItsFilesWhenAnOperatorSaysSo() throws Exception {
-        settle();
-        WORLD.agent(db, "a").editedSettings = List.of("max_connections");
-        WORLD.agent(db, "c").die();
+    void reloadsEveryServerOnRequest() throws Exception {
+        awaitSteady();
+        CLUSTERS.agent(db, "a").editedSettings = List.of("max_connections");
+        CLUSTERS.agent(db, "c").crash();
 
-        mvc.perform(as("operate", post(path("/reload?dryRun=true"))))
+        mvc.perform(withScope("operate", post(path("/reload?dryRun=true"))))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.nodes.length()").value(3))
                 .andExpect(jsonPath("$.nodes[0].result").doesNotExist());
-        assertThat(WORLD.types(db)).doesNotContain(EventType.FILES_RELOADED);
+        assertThat(CLUSTERS.eventTypes(db)).doesNotContain(EventType.CONFIGURATION_RELOADED);
 
-        mvc.perform(as("operate", post(path("/reload"))))
+        mvc.perform(withScope("operate", post(path("/reload"))))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.nodes[0].result.pendingRestart[0]").value("max_connections"))
                 .andExpect(jsonPath("$.nodes[1].result.pendingRestart").isEmpty())
-                .andExpect(jsonPath("$.nodes[2].silent", containsString("can't be reached")));
-        assertThat(WORLD.types(db)).containsOnlyOnce(EventType.FILES_RELOADED);
-        mvc.perform(as("read", post(path("/reload")))).andExpect(status().isForbidden());
+                .andExpect(jsonPath("$.nodes[2].error", containsString("is unreachable")));
+        assertThat(CLUSTERS.eventTypes(db)).containsOnlyOnce(EventType.CONFIGURATION_RELOADED);
+        mvc.perform(withScope("read", post(path("/reload")))).andExpect(status().isForbidden());
     }
 }

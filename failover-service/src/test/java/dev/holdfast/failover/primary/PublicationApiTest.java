@@ -4,22 +4,22 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.StoreFixtures;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the API shows of what is published, where the service has no settings for it. */
-class PublicationApiTest extends FailoverApi {
+/** Tests the publication API when the service has no provider settings. */
+class PublicationApiTest extends FailoverApiTestBase {
 
     @Test
-    void showsWhereTheClusterIsPublishedAndWhyItIsNot() throws Exception {
-        settle();
+    void showsProvidersAndTheirErrors() throws Exception {
+        awaitSteady();
         publish(new Publication(
                 Optional.of(new Publication.Dns(
                         DnsName.parse("example.org"),
@@ -28,37 +28,37 @@ class PublicationApiTest extends FailoverApi {
                         Duration.ofSeconds(5))),
                 Optional.of(new Publication.Kubernetes("db", Optional.of("orders"), Optional.empty(), 5432))));
 
-        mvc.perform(as("read", get(path("/publication"))))
+        mvc.perform(withScope("read", get(path("/publication"))))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.epoch").value(1))
                 .andExpect(jsonPath("$.primary").value(db + "-a:5432"))
                 .andExpect(jsonPath("$.standbys[1]").value(db + "-c:5432"))
-                .andExpect(jsonPath("$.places[0].name").value("DNS zone example.org."))
-                .andExpect(jsonPath("$.places[0].state").value("UNREACHABLE"))
-                .andExpect(jsonPath("$.places[0].trouble")
+                .andExpect(jsonPath("$.providers[0].name").value("DNS zone example.org."))
+                .andExpect(jsonPath("$.providers[0].state").value("UNREACHABLE"))
+                .andExpect(jsonPath("$.providers[0].error")
                         .value("holdfast.failover.dns.server is not set in failover-service"))
-                .andExpect(jsonPath("$.places[1].name").value("Kubernetes namespace db"))
-                .andExpect(jsonPath("$.places[1].trouble")
+                .andExpect(jsonPath("$.providers[1].name").value("Kubernetes namespace db"))
+                .andExpect(jsonPath("$.providers[1].error")
                         .value("holdfast.failover.kubernetes.enabled is not set in failover-service"));
     }
 
     @Test
-    void aClusterThatIsPublishedNowhereHasNoPlacesAndOneThatIsNotThereIsNotFound() throws Exception {
-        mvc.perform(as("read", get(path("/publication"))))
+    void returnsNoProvidersForUnpublishedClusterAndNotFoundForMissingCluster() throws Exception {
+        mvc.perform(withScope("read", get(path("/publication"))))
                 .andExpect(status().isOk())
-                .andExpect(jsonPath("$.places").isEmpty());
-        mvc.perform(as("read", get("/api/v1/clusters/nowhere/publication")))
+                .andExpect(jsonPath("$.providers").isEmpty());
+        mvc.perform(withScope("read", get("/api/v1/clusters/nowhere/publication")))
                 .andExpect(status().isNotFound())
                 .andExpect(jsonPath("$.code").value("cluster-not-found"));
     }
 
     private void publish(Publication publication) {
-        WORLD.store.change(change -> {
+        CLUSTERS.store.change(change -> {
             Cluster cluster = change.cluster(db).orElseThrow();
-            ClusterSettings plain = cluster.settings();
+            ClusterSettings base = cluster.settings();
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(db));
             return change.put(new Cluster(
-                    db, plain.change().publish(Optional.of(publication)).build(), cluster.version()));
+                    db, base.toBuilder().publish(Optional.of(publication)).build(), cluster.version()));
         });
     }
 }

@@ -8,7 +8,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import com.jayway.jsonpath.JsonPath;
-import dev.holdfast.api.agent.OrderAction;
+import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationId;
@@ -19,47 +19,49 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.ResultActions;
 
-/** Restarts of PostgreSQL servers through the API, by the runners of operations and primaries, over pretended agents. */
-class ServerRestartApiTest extends FailoverApi {
+/** Tests PostgreSQL restarts through the API, with the operation and primary reconcilers and fake agents. */
+class ServerRestartApiTest extends FailoverApiTestBase {
 
     private NodeId node(String letter) {
-        return PretendedClusters.node(db, letter);
+        return FakeClusters.node(db, letter);
     }
 
-    private static OperationId started(ResultActions answer) throws Exception {
-        String body = answer.andExpect(status().isAccepted())
+    private static OperationId acceptedOperationId(ResultActions response) throws Exception {
+        String body = response.andExpect(status().isAccepted())
                 .andReturn()
                 .getResponse()
                 .getContentAsString();
         return new OperationId(UUID.fromString(JsonPath.read(body, "$.id")));
     }
 
-    private Operation ended(OperationId id) {
-        sweepUntil(() -> operation(id).state().isFinal());
+    private Operation awaitCompletion(OperationId id) {
+        reconcileUntil(() -> operation(id).state().isFinal());
         return operation(id);
     }
 
     private static Operation operation(OperationId id) {
-        return WORLD.store.read(view -> view.operation(id).orElseThrow());
+        return CLUSTERS.store.read(view -> view.operation(id).orElseThrow());
     }
 
     private boolean isRestarted(String letter) {
-        return WORLD.agent(db, letter).obeyed.stream().anyMatch(order -> order.action() instanceof OrderAction.Restart);
+        return CLUSTERS.agent(db, letter).receivedCommands.stream()
+                .anyMatch(command -> command.action() instanceof CommandAction.Restart);
     }
 
     @Test
-    void aRollingRestartTakesStandbysFirstAndThePrimaryOnceItHasHandedItsRoleOver() throws Exception {
-        settle();
+    void rollingRestartRestartsStandbysFirstAndPrimaryAfterSwitchover() throws Exception {
+        awaitSteady();
 
-        Operation operation = ended(started(command("operate", "/rolling-restart", "{\"reason\": \"a new library\"}")));
+        Operation operation = awaitCompletion(
+                acceptedOperationId(postAs("operate", "/rolling-restart", "{\"reason\": \"a new library\"}")));
 
         assertThat(operation.state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(operation.outcome())
-                .hasValueSatisfying(told -> assertThat(told).contains("3 PostgreSQL servers were restarted"));
+                .hasValueSatisfying(outcome -> assertThat(outcome).contains("3 PostgreSQL servers were restarted"));
         assertThat(List.of(isRestarted("a"), isRestarted("b"), isRestarted("c")))
                 .containsOnly(true);
-        assertThat(WORLD.primary(db).record().reign().primary()).isNotEqualTo(node("a"));
-        assertThat(WORLD.types(db))
+        assertThat(CLUSTERS.primary(db).record().primaryState().primary()).isNotEqualTo(node("a"));
+        assertThat(CLUSTERS.eventTypes(db))
                 .containsSubsequence(
                         EventType.NODE_RESTARTED,
                         EventType.NODE_RESTARTED,
@@ -70,79 +72,81 @@ class ServerRestartApiTest extends FailoverApi {
     }
 
     @Test
-    void aPrimaryCanBeRestartedInItsPlace() throws Exception {
-        settle();
+    void restartsPrimaryInPlace() throws Exception {
+        awaitSteady();
 
-        Operation operation = ended(started(mvc.perform(
-                with("{\"primary\": \"IN_PLACE\"}", as("operate", post("/api/v1/nodes/" + node("a") + "/restart"))))));
+        Operation operation = awaitCompletion(acceptedOperationId(mvc.perform(withBody(
+                "{\"primary\": \"IN_PLACE\"}",
+                withScope("operate", post("/api/v1/nodes/" + node("a") + "/restart"))))));
 
         assertThat(operation.state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(isRestarted("a")).isTrue();
-        assertThat(WORLD.epoch(db)).isEqualTo(1);
-        mvc.perform(as("read", get(path("/primary"))))
-                .andExpect(
-                        jsonPath("$.servicing.restarts." + node("a") + ".state").value("DONE"));
+        assertThat(CLUSTERS.epoch(db)).isEqualTo(1);
+        mvc.perform(withScope("read", get(path("/primary"))))
+                .andExpect(jsonPath("$.maintenanceTasks.restarts." + node("a") + ".state")
+                        .value("DONE"));
     }
 
     @Test
-    void aServerThatDoesNotComeBackStopsTheRollingRestart() throws Exception {
-        settle();
-        WORLD.agent(db, "b").refusesToRestart = true;
+    void failsRollingRestartWhenRestartTimesOut() throws Exception {
+        awaitSteady();
+        CLUSTERS.agent(db, "b").failsRestart = true;
 
-        Operation operation = ended(started(command("operate", "/rolling-restart", "{\"restartTimeout\": \"300ms\"}")));
+        Operation operation = awaitCompletion(
+                acceptedOperationId(postAs("operate", "/rolling-restart", "{\"restartTimeout\": \"300ms\"}")));
 
         assertThat(operation.state()).isEqualTo(OperationState.FAILED);
         assertThat(operation.outcome())
-                .hasValueSatisfying(told -> assertThat(told)
-                        .contains("restart-server of " + node("b") + " failed", "longer than was allowed"));
+                .hasValueSatisfying(outcome -> assertThat(outcome)
+                        .contains("restart-server of " + node("b") + " failed", "the timeout expired"));
         assertThat(isRestarted("c")).isFalse();
         assertThat(isRestarted("a")).isFalse();
-        assertThat(WORLD.epoch(db)).isEqualTo(1);
+        assertThat(CLUSTERS.epoch(db)).isEqualTo(1);
     }
 
     @Test
-    void aSwitchoverThatIsCalledOffIsNotRepeated() throws Exception {
-        settle();
-        OperationId restart =
-                started(mvc.perform(with("{}", as("operate", post("/api/v1/nodes/" + node("a") + "/restart")))));
-        sweepUntil(() -> WORLD.epoch(db) == 2);
+    void doesNotRetryCanceledSwitchover() throws Exception {
+        awaitSteady();
+        OperationId restart = acceptedOperationId(mvc.perform(
+                withBody("{}", withScope("operate", post("/api/v1/nodes/" + node("a") + "/restart")))));
+        reconcileUntil(() -> CLUSTERS.epoch(db) == 2);
 
-        command("operate", "/failover/cancel", "").andExpect(status().isAccepted());
-        Operation operation = ended(restart);
+        postAs("operate", "/failover/cancel", "").andExpect(status().isAccepted());
+        Operation operation = awaitCompletion(restart);
 
         assertThat(operation.state()).isEqualTo(OperationState.FAILED);
         assertThat(operation.outcome())
-                .hasValueSatisfying(told -> assertThat(told).contains("was called off"));
+                .hasValueSatisfying(outcome -> assertThat(outcome).contains("was canceled"));
         assertThat(isRestarted("a")).isFalse();
-        assertThat(WORLD.primary(db).record().reign().primary()).isEqualTo(node("a"));
-        assertThat(WORLD.epoch(db)).isEqualTo(3);
+        assertThat(CLUSTERS.primary(db).record().primaryState().primary()).isEqualTo(node("a"));
+        assertThat(CLUSTERS.epoch(db)).isEqualTo(3);
     }
 
     @Test
-    void noOtherSwitchoverComesBetween() throws Exception {
-        settle();
-        OperationId restart = started(command("operate", "/rolling-restart", "{}"));
+    void rejectsSwitchoverDuringRollingRestart() throws Exception {
+        awaitSteady();
+        OperationId restart = acceptedOperationId(postAs("operate", "/rolling-restart", "{}"));
 
-        refused("/switchover", "{}", "OPERATION_RUNS", "ROLLING_RESTART");
-        command("operate", "/failover?dryRun=true", "{}").andExpect(status().isOk());
+        assertRejected("/switchover", "{}", "OPERATION_IN_PROGRESS", "ROLLING_RESTART");
+        postAs("operate", "/failover?dryRun=true", "{}").andExpect(status().isOk());
 
-        assertThat(ended(restart).state()).isEqualTo(OperationState.SUCCEEDED);
+        assertThat(awaitCompletion(restart).state()).isEqualTo(OperationState.SUCCEEDED);
     }
 
     @Test
-    void saysWhyItDoesNotBegin() throws Exception {
-        settle();
-        command("operate", "/rolling-restart", "{\"maxUnavailable\": 2}")
+    void explainsRejections() throws Exception {
+        awaitSteady();
+        postAs("operate", "/rolling-restart", "{\"maxUnavailable\": 2}")
                 .andExpect(status().is(422))
                 .andExpect(jsonPath("$.errors[0].field").value("maxUnavailable"));
-        mvc.perform(as("operate", post(path("/rolling-restart")).queryParam("dryRun", "true")))
+        mvc.perform(withScope("operate", post(path("/rolling-restart")).queryParam("dryRun", "true")))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.steps[0].kind").value("await-standbys"))
                 .andExpect(jsonPath("$.steps[7].kind").value("switch-over"));
-        command("operate", "/switchover", "{}").andExpect(status().isAccepted());
-        command("operate", "/rolling-restart", "{}")
+        postAs("operate", "/switchover", "{}").andExpect(status().isAccepted());
+        postAs("operate", "/rolling-restart", "{}")
                 .andExpect(status().isConflict())
                 .andExpect(jsonPath("$.code").value("cluster-not-ready"))
-                .andExpect(jsonPath("$.detail", containsString("the primary's phase is FENCING")));
+                .andExpect(jsonPath("$.detail", containsString("failover phase is FENCING")));
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.failover.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.primary.MortalReplica.Blow;
+import dev.holdfast.failover.primary.FaultInjectingReplica.Fault;
 import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
@@ -22,124 +22,132 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * At one boundary of a controller's steps, at each of them in turn, the controller dies or the store is restarted. What was begun
- * is ended, by whomever, and once. How long that takes is printed; FailoverSimulationTest holds it to what is promised.
+ * Crashes the controller or restarts the store at each step boundary in turn, and checks that the failover completes
+ * exactly once. The recovery time is only printed; FailoverSimulationTest checks it against the documented limit.
  */
 @Tag("system")
 class StepBoundariesIT {
 
     private static final ClusterId DB = new ClusterId("db");
-    private static final NodeId A = PretendedClusters.node(DB, "a");
+    private static final NodeId A = FakeClusters.node(DB, "a");
 
-    /** The lease is shorter than the usual one. */
+    /** The lease is shorter than the default. */
     private static final PrimaryTimings TIMINGS =
             new PrimaryTimings(Duration.ofMillis(20), Duration.ofMillis(500), Duration.ofMillis(20));
 
-    private static final int WORLDS_AT_ONCE = 8;
+    private static final int PARALLEL_RUNS = 8;
 
-    enum Beginning {
-        LOSS {
+    enum Trigger {
+        PRIMARY_FAILURE {
             @Override
-            void in(PretendedClusters world) {
-                world.agent(A).die();
-                world.verdict(DB, A, HealthStatus.UNHEALTHY);
+            void applyTo(FakeClusters clusters) {
+                clusters.agent(A).crash();
+                clusters.setVerdict(DB, A, HealthStatus.UNHEALTHY);
             }
         },
         SWITCHOVER {
             @Override
-            void in(PretendedClusters world) {
-                FailoverDesk.Outcome outcome =
-                        world.request(DB, epoch -> new OperatorRequest.Switchover(epoch, "me", Optional.empty(), ""));
-                assertThat(outcome.refused()).isEmpty();
+            void applyTo(FakeClusters clusters) {
+                FailoverCommands.Outcome outcome = clusters.request(
+                        DB, epoch -> new OperatorRequest.Switchover(epoch, "me", Optional.empty(), ""));
+                assertThat(outcome.rejection()).isEmpty();
             }
         };
 
-        abstract void in(PretendedClusters world);
+        abstract void applyTo(FakeClusters clusters);
     }
 
     @ParameterizedTest
     @EnumSource
-    void anotherEndsWhatADeadOneHasBegun(Beginning beginning) throws Exception {
-        playAtEachBoundary(beginning, Blow.DEATH);
+    void anotherReplicaCompletesFailoverAfterCrash(Trigger trigger) throws Exception {
+        runAtEachBoundary(trigger, Fault.CRASH);
     }
 
     @ParameterizedTest
     @EnumSource
-    void whatWasBegunIsEndedWhenTheStoreIsRestarted(Beginning beginning) throws Exception {
-        playAtEachBoundary(beginning, Blow.STORE_RESTART);
+    void completesFailoverAfterStoreRestart(Trigger trigger) throws Exception {
+        runAtEachBoundary(trigger, Fault.STORE_RESTART);
     }
 
     /**
-     * What came of one blow.
+     * The result of one run.
      *
-     * @param boundaries that the first controller has passed
-     * @param ended how long after the blow writes were verified; empty when they had been before
+     * @param boundaries number of boundaries that the first controller passed
+     * @param recoveryTime time from the fault until writes were verified; empty if they were verified before the fault
      */
-    private record Played(int boundaries, Optional<Duration> ended) {}
+    private record RunResult(int boundaries, Optional<Duration> recoveryTime) {}
 
-    private static void playAtEachBoundary(Beginning beginning, Blow blow) throws Exception {
-        int boundaries = play(beginning, Integer.MAX_VALUE, blow).boundaries();
-        List<Future<Played>> worlds = new ArrayList<>();
-        try (ExecutorService threads = Executors.newFixedThreadPool(WORLDS_AT_ONCE)) {
+    private static void runAtEachBoundary(Trigger trigger, Fault fault) throws Exception {
+        int boundaries = run(trigger, Integer.MAX_VALUE, fault).boundaries();
+        List<Future<RunResult>> runs = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_RUNS)) {
             for (int boundary = 1; boundary <= boundaries; boundary++) {
-                int struck = boundary;
-                worlds.add(threads.submit(() -> play(beginning, struck, blow)));
+                int faultBoundary = boundary;
+                runs.add(threads.submit(() -> run(trigger, faultBoundary, fault)));
             }
         }
         int reached = 0;
-        List<Duration> ended = new ArrayList<>();
+        List<Duration> recoveryTimes = new ArrayList<>();
         for (int boundary = 1; boundary <= boundaries; boundary++) {
-            Played played = worlds.get(boundary - 1).get();
-            reached += played.boundaries() >= boundary ? 1 : 0;
-            played.ended().ifPresent(ended::add);
+            RunResult result = runs.get(boundary - 1).get();
+            reached += result.boundaries() >= boundary ? 1 : 0;
+            result.recoveryTime().ifPresent(recoveryTimes::add);
         }
-        assertThat(reached).as("boundaries at which something happened").isGreaterThan(10);
-        assertThat(ended).as("blows before writes were verified").hasSizeGreaterThan(5);
+        assertThat(reached).as("boundaries at which a fault was injected").isGreaterThan(10);
+        assertThat(recoveryTimes)
+                .as("faults injected before writes were verified")
+                .hasSizeGreaterThan(5);
         System.out.printf(
                 "%s, %s at %d boundaries: writes verified after %d to %d ms%n",
-                beginning,
-                blow,
-                ended.size(),
-                Collections.min(ended).toMillis(),
-                Collections.max(ended).toMillis());
+                trigger,
+                fault,
+                recoveryTimes.size(),
+                Collections.min(recoveryTimes).toMillis(),
+                Collections.max(recoveryTimes).toMillis());
     }
 
-    private static Played play(Beginning beginning, int struck, Blow blow) {
-        StoreRestart restart = new StoreRestart();
-        PretendedClusters world = new PretendedClusters();
-        world.declare(DB.value());
-        try (MortalReplica first = new MortalReplica(world, "first", TIMINGS, restart)) {
-            world.await(DB, () -> world.isWhole(DB));
-            first.strikeAt(struck, blow);
-            try (MortalReplica _ = new MortalReplica(world, "second", TIMINGS, restart)) {
-                long before = world.epoch(DB);
-                beginning.in(world);
-                world.await(
+    private static RunResult run(Trigger trigger, int faultBoundary, Fault fault) {
+        SimulatedStoreRestart restart = new SimulatedStoreRestart();
+        FakeClusters clusters = new FakeClusters();
+        clusters.declare(DB.value());
+        try (FaultInjectingReplica first = new FaultInjectingReplica(clusters, "first", TIMINGS, restart)) {
+            clusters.await(DB, () -> clusters.isFullyRecovered(DB));
+            first.injectFaultAt(faultBoundary, fault);
+            try (FaultInjectingReplica _ = new FaultInjectingReplica(clusters, "second", TIMINGS, restart)) {
+                long before = clusters.epoch(DB);
+                trigger.applyTo(clusters);
+                clusters.await(
                         DB,
-                        () -> world.epoch(DB) > before
-                                && world.types(DB).contains(EventType.FAILOVER_COMPLETED)
-                                && !world.primary(DB).record().reign().primary().equals(A));
-                List<NodeId> primaries = PretendedClusters.nodes(DB).stream()
-                        .filter(node -> world.agent(node).isPrimary())
+                        () -> clusters.epoch(DB) > before
+                                && clusters.eventTypes(DB).contains(EventType.FAILOVER_COMPLETED)
+                                && !clusters.primary(DB)
+                                        .record()
+                                        .primaryState()
+                                        .primary()
+                                        .equals(A));
+                List<NodeId> primaries = FakeClusters.nodes(DB).stream()
+                        .filter(node -> clusters.agent(node).isPrimary())
                         .toList();
                 assertThat(primaries)
-                        .as("primaries after %s at boundary %d", blow, struck)
-                        .containsExactly(world.primary(DB).record().reign().primary());
-                // Ended once, by whomever, and nothing was begun again.
-                assertThat(world.types(DB).stream().filter(EventType.FAILOVER_STARTED::equals))
-                        .as("beginnings after %s at boundary %d", blow, struck)
+                        .as("primaries after %s at boundary %d", fault, faultBoundary)
+                        .containsExactly(
+                                clusters.primary(DB).record().primaryState().primary());
+                // The failover completed exactly once and was not restarted.
+                assertThat(clusters.eventTypes(DB).stream().filter(EventType.FAILOVER_STARTED::equals))
+                        .as("failover starts after %s at boundary %d", fault, faultBoundary)
                         .hasSize(1);
-                assertThat(world.types(DB).stream().filter(EventType.FAILOVER_COMPLETED::equals))
+                assertThat(clusters.eventTypes(DB).stream().filter(EventType.FAILOVER_COMPLETED::equals))
                         .hasSize(1);
-                return new Played(first.boundaries(), first.struckAt().flatMap(at -> verifiedAfter(world, at)));
+                return new RunResult(
+                        first.boundaries(), first.faultInjectedAt().flatMap(at -> timeToVerifiedWrite(clusters, at)));
             }
         }
     }
 
-    private static Optional<Duration> verifiedAfter(PretendedClusters world, Instant blow) {
-        return world.events(DB).stream()
+    private static Optional<Duration> timeToVerifiedWrite(FakeClusters clusters, Instant fault) {
+        return clusters.events(DB).stream()
                 .filter(event -> event.entry().type() == EventType.FAILOVER_RECOVERING)
-                .map(event -> Duration.between(blow, event.at()))
+                .map(event -> Duration.between(fault, event.at()))
                 .filter(Duration::isPositive)
                 .findFirst();
     }

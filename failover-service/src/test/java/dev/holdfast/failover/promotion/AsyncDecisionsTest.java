@@ -1,26 +1,26 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.ANY_1;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.AgentReport.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.DivergedTail;
-import dev.holdfast.model.replication.Exposure;
+import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.replication.DivergedWal;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.FailoverPolicy.Durability;
 import dev.holdfast.model.replication.FailoverPolicy.OnCrash;
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.OpenLoss;
+import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -34,86 +34,93 @@ class AsyncDecisionsTest {
 
     private static final Duration MARGIN = Duration.ofSeconds(1);
 
-    private static final FailoverPolicy ASYNC = Facts.policy(Durability.ASYNC, OnCrash.FAIL_OVER);
+    private static final FailoverPolicy ASYNC = FailoverScenario.policy(Durability.ASYNC, OnCrash.FAIL_OVER);
 
-    private static final FailoverPolicy QUORUM = Facts.policy(Durability.QUORUM, OnCrash.FAIL_OVER);
+    private static final FailoverPolicy QUORUM = FailoverScenario.policy(Durability.QUORUM, OnCrash.FAIL_OVER);
 
-    /** An async cluster that has just been appointed: the agent of {@code a} has heard of no lease. */
-    private static Facts begun() {
-        Facts facts = new Facts();
-        facts.policy = ASYNC;
-        facts.record = PrimaryRecord.initial(A, 1, Synchronous.NONE, facts.now);
-        facts.primary(A, 1, 100, Synchronous.NONE);
-        return facts;
+    /** Returns a newly bootstrapped async cluster in which the agent of {@code a} has no lease yet. */
+    private static FailoverScenario bootstrapped() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.policy = ASYNC;
+        failoverScenario.record = PrimaryRecord.initial(A, 1, SyncQuorum.NONE, failoverScenario.now);
+        failoverScenario.reportPrimary(A, 1, 100, SyncQuorum.NONE);
+        return failoverScenario;
     }
 
-    /** With {@code a} under a lease. */
-    static Facts leased() {
-        Facts facts = begun();
-        facts.decide();
-        leasedPrimary(facts, LEASE);
-        facts.decide();
-        return facts;
+    /** Returns a cluster in which {@code a} holds a lease. */
+    static FailoverScenario leased() {
+        FailoverScenario failoverScenario = bootstrapped();
+        failoverScenario.decide();
+        leasedPrimary(failoverScenario, LEASE);
+        failoverScenario.decide();
+        return failoverScenario;
     }
 
-    private static void leasedPrimary(Facts facts, Duration left) {
-        facts.exposure = new Exposure(Optional.of(left), Optional.empty(), List.of());
-        facts.primary(A, 1, 100, Synchronous.NONE);
-        facts.exposure = Exposure.NONE;
+    private static void leasedPrimary(FailoverScenario failoverScenario, Duration remaining) {
+        failoverScenario.exposure = new DataLossExposure(Optional.of(remaining), Optional.empty(), List.of());
+        failoverScenario.reportPrimary(A, 1, 100, SyncQuorum.NONE);
+        failoverScenario.exposure = DataLossExposure.NONE;
     }
 
-    /** From a loss until just before the last lease is over. */
-    private static Facts waiting() {
-        Facts facts = leased().lost();
-        facts.decide();
-        facts.decide();
-        facts.pass(LEASE.plus(MARGIN).minusMillis(1));
-        return facts;
+    /** Returns a cluster whose primary has failed, just before the last lease expires. */
+    private static FailoverScenario waitingForLeaseExpiry() {
+        FailoverScenario failoverScenario = leased().failPrimary();
+        failoverScenario.decide();
+        failoverScenario.decide();
+        failoverScenario.advanceClock(LEASE.plus(MARGIN).minusMillis(1));
+        return failoverScenario;
     }
 
-    private static Order detach(Facts facts, NodeId node) {
-        return new Order.Detach(
-                node, facts.record.number(), facts.record.reign().claimedBy(node));
+    private static NodeCommand detach(FailoverScenario failoverScenario, NodeId node) {
+        return new NodeCommand.Detach(
+                node,
+                failoverScenario.record.fencingToken(),
+                failoverScenario.record.primaryState().guaranteedAfterPromoting(node));
     }
 
-    private static Optional<Refusal.Code> code(Optional<Refusal> refusal) {
-        return refusal.map(Refusal::code);
-    }
-
-    @Test
-    void promotesNobodyBeforeThePrimarysAgentHasTakenALease() {
-        Facts facts = begun();
-        assertThat(facts.decide().orders()).anyMatch(Order.Lease.class::isInstance);
-        facts.lost();
-        assertThat(code(facts.decide().inaction())).contains(Refusal.Code.TOO_FEW_STANDBYS);
-        assertThat(facts.record.phase()).isEqualTo(FailoverPhase.SUSPECTED);
+    private static Optional<Rejection.Code> code(Optional<Rejection> rejection) {
+        return rejection.map(Rejection::code);
     }
 
     @Test
-    void extendingALeaseChangesNothingInTheStore() {
-        Facts facts = leased();
-        facts.pass(Duration.ofSeconds(4));
-        leasedPrimary(facts, Duration.ofSeconds(6));
-        FailoverDecision decision = facts.decide();
-        assertThat(decision.changes()).isFalse();
-        assertThat(decision.orders())
-                .containsExactly(new Order.Lease(
-                        A, facts.record.number(), "1", Duration.ofSeconds(5).plus(LEASE)));
-        leasedPrimary(facts, Duration.ofSeconds(9));
-        assertThat(facts.decide().orders()).isEmpty();
+    void doesNotFailOverBeforePrimaryAcquiresLease() {
+        FailoverScenario failoverScenario = bootstrapped();
+        assertThat(failoverScenario.decide().commands()).anyMatch(NodeCommand.Lease.class::isInstance);
+        failoverScenario.failPrimary();
+        assertThat(code(failoverScenario.decide().blockedReason())).contains(Rejection.Code.TOO_FEW_STANDBYS);
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.SUSPECTED);
     }
 
     @Test
-    void aLeaseThatIsMadeShorterIsWaitedForAsLongAsTheLongestThatRuns() {
-        Facts facts = leased();
-        facts.policy = withLease(Duration.ofSeconds(2));
-        leasedPrimary(facts, Duration.ofSeconds(1));
-        assertThat(facts.decide().orders())
-                .contains(new Order.Lease(A, facts.record.number(), "1", Duration.ofSeconds(7)));
-        assertThat(facts.record.reign().lease().orElseThrow().longest()).isEqualTo(LEASE);
-        facts.policy = withLease(Duration.ofSeconds(20));
-        facts.decide();
-        assertThat(facts.record.reign().lease().orElseThrow().longest()).isEqualTo(Duration.ofSeconds(20));
+    void leaseRenewalDoesNotChangeRecord() {
+        FailoverScenario failoverScenario = leased();
+        failoverScenario.advanceClock(Duration.ofSeconds(4));
+        leasedPrimary(failoverScenario, Duration.ofSeconds(6));
+        FailoverDecision decision = failoverScenario.decide();
+        assertThat(decision.hasChanges()).isFalse();
+        assertThat(decision.commands())
+                .containsExactly(new NodeCommand.Lease(
+                        A,
+                        failoverScenario.record.fencingToken(),
+                        "1",
+                        Duration.ofSeconds(5).plus(LEASE)));
+        leasedPrimary(failoverScenario, Duration.ofSeconds(9));
+        assertThat(failoverScenario.decide().commands()).isEmpty();
+    }
+
+    @Test
+    void keepsMaximumLeaseDurationWhenLeaseIsShortened() {
+        FailoverScenario failoverScenario = leased();
+        failoverScenario.policy = withLease(Duration.ofSeconds(2));
+        leasedPrimary(failoverScenario, Duration.ofSeconds(1));
+        assertThat(failoverScenario.decide().commands())
+                .contains(new NodeCommand.Lease(A, failoverScenario.record.fencingToken(), "1", Duration.ofSeconds(7)));
+        assertThat(failoverScenario.record.primaryState().lease().orElseThrow().maxDuration())
+                .isEqualTo(LEASE);
+        failoverScenario.policy = withLease(Duration.ofSeconds(20));
+        failoverScenario.decide();
+        assertThat(failoverScenario.record.primaryState().lease().orElseThrow().maxDuration())
+                .isEqualTo(Duration.ofSeconds(20));
     }
 
     private static FailoverPolicy withLease(Duration lease) {
@@ -135,356 +142,374 @@ class AsyncDecisionsTest {
     }
 
     @Test
-    void waitsForTheLastLeaseWhileStandbysGoOnReceivingAndThenDetachesThem() {
-        Facts facts = waiting();
-        FailoverDecision waits = facts.decide();
-        assertThat(code(waits.inaction())).contains(Refusal.Code.LEASE_RUNS);
-        assertThat(waits.orders()).isEmpty();
-        facts.pass(Duration.ofMillis(1));
-        assertThat(facts.decide().orders()).contains(detach(facts, B), detach(facts, C));
+    void detachesStandbysOnlyAfterLeaseExpires() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        FailoverDecision waiting = failoverScenario.decide();
+        assertThat(code(waiting.blockedReason())).contains(Rejection.Code.LEASE_NOT_EXPIRED);
+        assertThat(waiting.commands()).isEmpty();
+        failoverScenario.advanceClock(Duration.ofMillis(1));
+        assertThat(failoverScenario.decide().commands())
+                .contains(detach(failoverScenario, B), detach(failoverScenario, C));
     }
 
     @Test
-    void theLastLeaseIsCountedFromWhenTheNewEpochWasFoundInTheStore() {
-        Facts facts = leased().lost();
-        facts.decide();
-        assertThat(facts.record.reign().lease().orElseThrow().until()).isEmpty();
-        facts.pass(Duration.ofSeconds(2));
-        facts.decide();
-        assertThat(facts.record.reign().lease().orElseThrow().until()).contains(facts.now.plus(LEASE));
+    void computesLeaseExpiryFromWhenNewEpochWasRead() {
+        FailoverScenario failoverScenario = leased().failPrimary();
+        failoverScenario.decide();
+        assertThat(failoverScenario.record.primaryState().lease().orElseThrow().until())
+                .isEmpty();
+        failoverScenario.advanceClock(Duration.ofSeconds(2));
+        failoverScenario.decide();
+        assertThat(failoverScenario.record.primaryState().lease().orElseThrow().until())
+                .contains(failoverScenario.now.plus(LEASE));
     }
 
     @Test
-    void promotesWithinTheCapOnlyAndUnderALease() {
-        Facts facts = waiting();
-        facts.unreachable(C);
-        facts.pass(Duration.ofSeconds(1));
-        facts.detached(B, 1, 49);
-        assertThat(code(facts.decide().inaction())).contains(Refusal.Code.LAG_ABOVE_MAXIMUM);
-        facts.detached(B, 1, 50);
-        FailoverDecision designated = facts.decide();
+    void promotesOnlyWithinMaximumLagAndUnderLease() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        failoverScenario.markUnreachable(C);
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.reportDetached(B, 1, 49);
+        assertThat(code(failoverScenario.decide().blockedReason())).contains(Rejection.Code.LAG_ABOVE_MAXIMUM);
+        failoverScenario.reportDetached(B, 1, 50);
+        FailoverDecision designated = failoverScenario.decide();
         assertThat(designated.record().phase()).isEqualTo(FailoverPhase.PROMOTING);
-        assertThat(designated.record().openLosses()).containsExactly(new OpenLoss(A, 2));
-        assertThat(designated.events().getLast().evidence().get("loss")).startsWith("50 bytes");
-        assertThat(designated.orders()).noneMatch(Order.Promote.class::isInstance);
-        facts.exposure = new Exposure(Optional.of(LEASE), Optional.empty(), List.of());
-        facts.detached(B, 1, 50);
-        assertThat(facts.decide().orders()).contains(new Order.Promote(B, facts.record.number(), Synchronous.NONE));
+        assertThat(designated.record().pendingDataLossChecks()).containsExactly(new PendingDataLossCheck(A, 2));
+        assertThat(designated.events().getLast().evidence().get("dataLossSummary"))
+                .startsWith("50 bytes");
+        assertThat(designated.commands()).noneMatch(NodeCommand.Promote.class::isInstance);
+        failoverScenario.exposure = new DataLossExposure(Optional.of(LEASE), Optional.empty(), List.of());
+        failoverScenario.reportDetached(B, 1, 50);
+        assertThat(failoverScenario.decide().commands())
+                .contains(new NodeCommand.Promote(B, failoverScenario.record.fencingToken(), SyncQuorum.NONE));
     }
 
     @Test
-    void aDesignatedPrimaryThatTurnsUpLateKeepsItsLeaseUntilItIsFoundToBeWell() {
-        Facts facts = waiting();
-        facts.unreachable(C);
-        facts.pass(Duration.ofSeconds(1));
-        facts.detached(B, 1, 100);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(B);
-        facts.unreachable(B);
-        facts.pass(Duration.ofSeconds(3));
-        facts.decide();
-        facts.decide();
-        facts.pass(LEASE.plus(MARGIN).plus(Facts.FENCE));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
+    void renewsLeaseOfUnconfirmedPrimaryUntilHealthy() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        failoverScenario.markUnreachable(C);
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.reportDetached(B, 1, 100);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(B);
+        failoverScenario.markUnreachable(B);
+        failoverScenario.advanceClock(Duration.ofSeconds(3));
+        failoverScenario.decide();
+        failoverScenario.decide();
+        failoverScenario.advanceClock(LEASE.plus(MARGIN).plus(FailoverScenario.FENCE));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
 
-        facts.exposure = new Exposure(Optional.of(Duration.ofSeconds(1)), Optional.empty(), List.of());
-        facts.primary(B, 2, 110, Synchronous.NONE);
-        assertThat(facts.decide().orders())
-                .containsExactly(new Order.Lease(
-                        B, facts.record.number(), "1", Duration.ofSeconds(5).plus(LEASE)));
+        failoverScenario.exposure =
+                new DataLossExposure(Optional.of(Duration.ofSeconds(1)), Optional.empty(), List.of());
+        failoverScenario.reportPrimary(B, 2, 110, SyncQuorum.NONE);
+        assertThat(failoverScenario.decide().commands())
+                .containsExactly(new NodeCommand.Lease(
+                        B,
+                        failoverScenario.record.fencingToken(),
+                        "1",
+                        Duration.ofSeconds(5).plus(LEASE)));
     }
 
-    /** Each try that fails for want of proof would end its recovery, for its lease isn't extended meanwhile. */
+    /** Each failed failover attempt would interrupt its recovery, because its lease is not renewed meanwhile. */
     @Test
-    void aDesignatedPrimaryThatTurnsUpLateAndRecoversIsLetRecover() {
-        Facts facts = recoveringUnseen();
-        FailoverDecision decision = facts.decide();
+    void letsUnconfirmedPrimaryFinishRecovery() {
+        FailoverScenario failoverScenario = unconfirmedPrimaryRecovering();
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().blocked().orElseThrow().reason()).contains("its server is starting");
-        assertThat(decision.orders()).anyMatch(Order.Lease.class::isInstance);
+        assertThat(decision.commands()).anyMatch(NodeCommand.Lease.class::isInstance);
 
-        facts.detached(C, 2, 110);
-        facts.pass(Duration.ofHours(1));
-        assertThat(code(facts.decide().record().blocked())).contains(Refusal.Code.FORKED_TIMELINE);
+        failoverScenario.reportDetached(C, 2, 110);
+        failoverScenario.advanceClock(Duration.ofHours(1));
+        assertThat(code(failoverScenario.decide().record().blocked())).contains(Rejection.Code.FORKED_TIMELINE);
     }
 
     @Test
-    void aDesignatedPrimaryThatTurnsUpLateAndNeverRunsIsReplacedByAStandbyThatMayBe() {
-        Facts facts = recoveringUnseen();
-        facts.verdict = HealthStatus.UNHEALTHY;
-        facts.decide();
+    void replacesUnconfirmedPrimaryThatNeverStarts() {
+        FailoverScenario failoverScenario = unconfirmedPrimaryRecovering();
+        failoverScenario.verdict = HealthStatus.UNHEALTHY;
+        failoverScenario.decide();
         Duration limit = ASYNC.timing().start().multipliedBy(3);
-        facts.pass(limit.minusMillis(1));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
-        facts.pass(Duration.ofMillis(1));
-        FailoverDecision decision = facts.decide();
+        failoverScenario.advanceClock(limit.minusMillis(1));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
+        failoverScenario.advanceClock(Duration.ofMillis(1));
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.FENCING);
-        assertThat(decision.orders()).contains(new Order.Fence(B, facts.record.number(), Order.Mode.IMMEDIATE));
+        assertThat(decision.commands())
+                .contains(new NodeCommand.Fence(
+                        B, failoverScenario.record.fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
 
-        facts.stopped(B, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
-        facts.detached(C, 1, 100);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(C);
+        failoverScenario.reportStopped(B, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportDetached(C, 1, 100);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(C);
     }
 
-    /** {@code b} became the primary in place of {@code a}, which nobody saw, and has exited since. */
-    private static Facts recoveringUnseen() {
-        Facts facts = waiting();
-        facts.pass(Duration.ofSeconds(1));
-        facts.detached(B, 1, 100);
-        facts.detached(C, 1, 100);
-        facts.decide();
-        facts.unreachable(B);
-        facts.unreachable(C);
-        facts.pass(Duration.ofSeconds(3));
-        facts.decide();
-        facts.decide();
-        facts.pass(LEASE.plus(MARGIN).plus(Facts.FENCE));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
-        facts.stopped(B, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
-        facts.orphaned(C, 1, 100);
-        facts.pass(Facts.FENCE);
-        return facts;
-    }
-
-    @Test
-    void aStandbyThatMayNotBePromotedAndHasMoreDoesNotMatterWithinTheCap() {
-        Facts facts = waiting();
-        facts.tag(C, 0, true);
-        facts.pass(Duration.ofSeconds(1));
-        facts.detached(C, 1, 101);
-        facts.detached(B, 1, 50);
-        assertThat(code(facts.decide().inaction())).contains(Refusal.Code.LAG_ABOVE_MAXIMUM);
-        facts.detached(B, 1, 51);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(B);
+    /** Returns a cluster in which {@code b} replaced {@code a} without confirmation and has since crashed. */
+    private static FailoverScenario unconfirmedPrimaryRecovering() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.reportDetached(B, 1, 100);
+        failoverScenario.reportDetached(C, 1, 100);
+        failoverScenario.decide();
+        failoverScenario.markUnreachable(B);
+        failoverScenario.markUnreachable(C);
+        failoverScenario.advanceClock(Duration.ofSeconds(3));
+        failoverScenario.decide();
+        failoverScenario.decide();
+        failoverScenario.advanceClock(LEASE.plus(MARGIN).plus(FailoverScenario.FENCE));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
+        failoverScenario.reportStopped(B, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        failoverScenario.reportDisconnected(C, 1, 100);
+        failoverScenario.advanceClock(FailoverScenario.FENCE);
+        return failoverScenario;
     }
 
     @Test
-    void waitsForAStandbyThatAnswersAndMayHaveMore() {
-        Facts facts = waiting();
-        facts.pass(Duration.ofSeconds(1));
-        facts.following(C, A, 1, 100);
-        facts.detached(B, 1, 99);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.pass(Facts.FENCE.dividedBy(2));
-        facts.following(C, A, 1, 100);
-        facts.detached(B, 1, 99);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(B);
+    void ignoresIneligibleStandbyAheadWithinMaximumLag() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        failoverScenario.setTraits(C, 0, true);
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.reportDetached(C, 1, 101);
+        failoverScenario.reportDetached(B, 1, 50);
+        assertThat(code(failoverScenario.decide().blockedReason())).contains(Rejection.Code.LAG_ABOVE_MAXIMUM);
+        failoverScenario.reportDetached(B, 1, 51);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(B);
     }
 
     @Test
-    void countsWhatStandbysHeardOfThePrimaryTowardsTheCap() {
-        Facts facts = waiting();
-        facts.reports.remove(A);
-        facts.pass(Duration.ofSeconds(1));
-        facts.exposure = new Exposure(Optional.empty(), Optional.of(new Lsn(101)), List.of());
-        facts.detached(C, 1, 10);
-        facts.exposure = Exposure.NONE;
-        facts.detached(B, 1, 50);
-        assertThat(code(facts.decide().inaction())).contains(Refusal.Code.LAG_ABOVE_MAXIMUM);
+    void waitsForReachableStandbyThatMayBeAhead() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.reportFollowing(C, A, 1, 100);
+        failoverScenario.reportDetached(B, 1, 99);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.advanceClock(FailoverScenario.FENCE.dividedBy(2));
+        failoverScenario.reportFollowing(C, A, 1, 100);
+        failoverScenario.reportDetached(B, 1, 99);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(B);
     }
 
     @Test
-    void aPrimaryWhoseServerIsKnownToBeDownIsFencedAndNotWaitedFor() {
-        Facts facts = leased();
-        facts.unreachable(C);
-        facts.stopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
-        FailoverDecision begun = facts.decide();
-        assertThat(begun.orders()).containsExactly(new Order.Fence(A, facts.record.number(), Order.Mode.IMMEDIATE));
-        facts.stopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
-        assertThat(facts.decide().orders()).contains(detach(facts, B), detach(facts, C));
-        facts.detached(B, 1, 100);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.PROMOTING);
+    void computesLagFromPrimaryLsnReportedByStandbys() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        failoverScenario.reports.remove(A);
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.exposure = new DataLossExposure(Optional.empty(), Optional.of(new Lsn(101)), List.of());
+        failoverScenario.reportDetached(C, 1, 10);
+        failoverScenario.exposure = DataLossExposure.NONE;
+        failoverScenario.reportDetached(B, 1, 50);
+        assertThat(code(failoverScenario.decide().blockedReason())).contains(Rejection.Code.LAG_ABOVE_MAXIMUM);
     }
 
     @Test
-    void goesBackToAPrimaryThatIsWellBeforeItsLeaseIsOver() {
-        Facts facts = leased().lost();
-        facts.decide();
-        facts.verdict = HealthStatus.HEALTHY;
-        leasedPrimary(facts, Duration.ofSeconds(5));
-        FailoverDecision decision = facts.decide();
+    void fencesCrashedPrimaryWithoutWaitingForLease() {
+        FailoverScenario failoverScenario = leased();
+        failoverScenario.markUnreachable(C);
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
+        FailoverDecision started = failoverScenario.decide();
+        assertThat(started.commands())
+                .containsExactly(new NodeCommand.Fence(
+                        A, failoverScenario.record.fencingToken(), NodeCommand.ShutdownMode.IMMEDIATE));
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 0, 0);
+        assertThat(failoverScenario.decide().commands())
+                .contains(detach(failoverScenario, B), detach(failoverScenario, C));
+        failoverScenario.reportDetached(B, 1, 100);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.PROMOTING);
+    }
+
+    @Test
+    void abortsFailoverIfPrimaryRecoversBeforeLeaseExpires() {
+        FailoverScenario failoverScenario = leased().failPrimary();
+        failoverScenario.decide();
+        failoverScenario.verdict = HealthStatus.HEALTHY;
+        leasedPrimary(failoverScenario, Duration.ofSeconds(5));
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.VERIFYING);
-        assertThat(decision.events()).anyMatch(event -> event.type() == EventType.FAILOVER_GIVEN_UP);
-        assertThat(decision.record().reign().primary()).isEqualTo(A);
-        assertThat(decision.record().reign().lease().orElseThrow().until()).isEmpty();
+        assertThat(decision.events()).anyMatch(event -> event.type() == EventType.FAILOVER_ABORTED);
+        assertThat(decision.record().primaryState().primary()).isEqualTo(A);
+        assertThat(decision.record().primaryState().lease().orElseThrow().until())
+                .isEmpty();
     }
 
     @Test
-    void aSwitchoverWaitsForTheEndOfThePrimaryAndNotForLess() {
-        Facts facts = switchingOver();
-        facts.detached(B, 1, 100);
-        facts.stopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.detached(B, 1, 120);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(B);
+    void switchoverRequiresFinalPositionOfPrimary() {
+        FailoverScenario failoverScenario = switchingOver();
+        failoverScenario.reportDetached(B, 1, 100);
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.reportDetached(B, 1, 120);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(B);
     }
 
-    /** Until {@code a} has been told to stop. */
-    static Facts switchingOver() {
-        Facts facts = leased();
-        facts.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
-        assertThat(facts.decide().orders()).contains(new Order.Fence(A, facts.record.number(), Order.Mode.FAST));
-        return facts;
-    }
-
-    @Test
-    void aSwitchoverIsCalledOffAtOnceWhenThePrimaryCouldNotBeStoppedInGoodOrder() {
-        Facts facts = switchingOver();
-        facts.stopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
-        assertCalledOff(facts);
+    /** Returns a switchover in which {@code a} has been sent the command to stop. */
+    static FailoverScenario switchingOver() {
+        FailoverScenario failoverScenario = leased();
+        failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
+        assertThat(failoverScenario.decide().commands())
+                .contains(new NodeCommand.Fence(
+                        A, failoverScenario.record.fencingToken(), NodeCommand.ShutdownMode.FAST));
+        return failoverScenario;
     }
 
     @Test
-    void aSwitchoverIsCalledOffAtOnceWhenEverySuccessorHasLetGoBeforeTheEndOfThePrimary() {
-        Facts facts = switchingOver();
-        facts.stopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
-        facts.detached(B, 1, 100);
-        assertThat(facts.decide().orders()).containsExactly(detach(facts, C));
-        facts.detached(C, 1, 110);
-        assertCalledOff(facts);
+    void abortsSwitchoverAfterUncleanShutdown() {
+        FailoverScenario failoverScenario = switchingOver();
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        assertSwitchoverAborted(failoverScenario);
     }
 
     @Test
-    void aSwitchoverIsNotCalledOffByWhoHasYetToHearOfTheSuccessor() {
-        Facts facts = switchingOver();
-        facts.stopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
-        facts.detached(C, 1, 100);
-        facts.reports.remove(B);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.detached(B, 1, 120);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(B);
+    void abortsSwitchoverWhenAllCandidatesDetachedTooEarly() {
+        FailoverScenario failoverScenario = switchingOver();
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.reportDetached(B, 1, 100);
+        assertThat(failoverScenario.decide().commands()).containsExactly(detach(failoverScenario, C));
+        failoverScenario.reportDetached(C, 1, 110);
+        assertSwitchoverAborted(failoverScenario);
     }
 
-    /** And its primary goes on, under a lease of the new epoch. */
-    private static void assertCalledOff(Facts facts) {
-        FailoverDecision decision = facts.decide();
-        assertThat(decision.events()).extracting(FailoverEvent::type).contains(EventType.FAILOVER_GIVEN_UP);
+    @Test
+    void doesNotAbortSwitchoverBeforeCandidateReports() {
+        FailoverScenario failoverScenario = switchingOver();
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.reportDetached(C, 1, 100);
+        failoverScenario.reports.remove(B);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.reportDetached(B, 1, 120);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(B);
+    }
+
+    /** Also asserts that the primary resumes under a lease of the new epoch. */
+    private static void assertSwitchoverAborted(FailoverScenario failoverScenario) {
+        FailoverDecision decision = failoverScenario.decide();
+        assertThat(decision.events()).extracting(FailoverEvent::type).contains(EventType.FAILOVER_ABORTED);
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.REPOINTING);
-        assertThat(decision.record().reign().primary()).isEqualTo(A);
-        facts.exposure = new Exposure(Optional.of(LEASE), Optional.empty(), List.of());
-        facts.stopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
-        assertThat(facts.decide().orders()).contains(new Order.Resume(A, facts.record.number()));
+        assertThat(decision.record().primaryState().primary()).isEqualTo(A);
+        failoverScenario.exposure = new DataLossExposure(Optional.of(LEASE), Optional.empty(), List.of());
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        assertThat(failoverScenario.decide().commands())
+                .contains(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }
 
     @Test
-    void fromQuorumToAsyncThePrimaryIsLeasedBeforeItsWritesWaitForNobody() {
-        Facts facts = new Facts();
-        facts.policy = ASYNC;
-        FailoverDecision first = facts.decide();
-        assertThat(first.record().reign().wanted()).isEqualTo(ANY_1);
-        assertThat(first.orders()).anyMatch(Order.Lease.class::isInstance);
-        facts.exposure = new Exposure(Optional.of(LEASE), Optional.empty(), List.of());
-        facts.primary(A, 1, 100, ANY_1);
-        facts.decide();
-        FailoverDecision second = facts.decide();
-        assertThat(second.record().reign().restsOnLease()).isTrue();
-        assertThat(second.orders()).contains(new Order.Synchronise(A, facts.record.number(), Synchronous.NONE));
+    void changeToAsyncGrantsLeaseBeforeRemovingQuorum() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.policy = ASYNC;
+        FailoverDecision first = failoverScenario.decide();
+        assertThat(first.record().primaryState().desired()).isEqualTo(ANY_1);
+        assertThat(first.commands()).anyMatch(NodeCommand.Lease.class::isInstance);
+        failoverScenario.exposure = new DataLossExposure(Optional.of(LEASE), Optional.empty(), List.of());
+        failoverScenario.reportPrimary(A, 1, 100, ANY_1);
+        failoverScenario.decide();
+        FailoverDecision second = failoverScenario.decide();
+        assertThat(second.record().primaryState().reliesOnLease()).isTrue();
+        assertThat(second.commands())
+                .contains(new NodeCommand.Synchronize(A, failoverScenario.record.fencingToken(), SyncQuorum.NONE));
     }
 
     @Test
-    void whatIsDeclaredAsyncAndNotYetLeasedFailsOverByItsQuorum() {
-        Facts facts = new Facts();
-        facts.policy = ASYNC;
-        facts.decide();
-        facts.lost().decide();
-        assertThat(facts.record.phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.detached(B, 1, 100);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.detached(C, 1, 90);
-        FailoverDecision decision = facts.decide();
+    void failsOverByQuorumUntilLeaseIsAcquired() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.policy = ASYNC;
+        failoverScenario.decide();
+        failoverScenario.failPrimary().decide();
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.reportDetached(B, 1, 100);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.reportDetached(C, 1, 90);
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.PROMOTING);
-        assertThat(decision.events().getLast().evidence()).containsEntry("loss", "no acknowledged write");
-        assertThat(decision.record().openLosses()).containsExactly(new OpenLoss(A, 2, true));
+        assertThat(decision.events().getLast().evidence()).containsEntry("dataLossSummary", "no acknowledged write");
+        assertThat(decision.record().pendingDataLossChecks()).containsExactly(new PendingDataLossCheck(A, 2, true));
     }
 
     @Test
-    void fromAsyncToQuorumTheLeaseIsNeededUntilTheSettingsAreClaimed() {
-        Facts facts = leased();
-        facts.policy = QUORUM;
-        facts.exposure = new Exposure(Optional.of(Duration.ofSeconds(1)), Optional.empty(), List.of());
-        facts.primary(
-                A,
-                1,
-                100,
-                new AgentReport.Sender(Synchronous.NONE, Lsn.ZERO, Map.of(B, new Lsn(100), C, new Lsn(100))));
-        FailoverDecision told = facts.decide();
-        assertThat(told.record().reign().wanted()).isEqualTo(ANY_1);
-        assertThat(told.record().reign().restsOnLease()).isTrue();
-        assertThat(told.orders()).anyMatch(Order.Lease.class::isInstance);
-        facts.primary(A, 1, 100, ANY_1);
-        FailoverDecision claimed = facts.decide();
-        assertThat(claimed.record().reign().claimed()).isEqualTo(ANY_1);
-        assertThat(claimed.orders()).contains(new Order.Release(A, facts.record.number()));
-        assertThat(claimed.record().reign().lease()).isEmpty();
+    void changeToQuorumKeepsLeaseUntilQuorumIsGuaranteed() {
+        FailoverScenario failoverScenario = leased();
+        failoverScenario.policy = QUORUM;
+        failoverScenario.exposure =
+                new DataLossExposure(Optional.of(Duration.ofSeconds(1)), Optional.empty(), List.of());
+        failoverScenario.reportPrimary(
+                A, 1, 100, new AgentReport.Sender(SyncQuorum.NONE, Lsn.ZERO, Map.of(B, new Lsn(100), C, new Lsn(100))));
+        FailoverDecision reconfigured = failoverScenario.decide();
+        assertThat(reconfigured.record().primaryState().desired()).isEqualTo(ANY_1);
+        assertThat(reconfigured.record().primaryState().reliesOnLease()).isTrue();
+        assertThat(reconfigured.commands()).anyMatch(NodeCommand.Lease.class::isInstance);
+        failoverScenario.reportPrimary(A, 1, 100, ANY_1);
+        FailoverDecision guaranteed = failoverScenario.decide();
+        assertThat(guaranteed.record().primaryState().guaranteed()).isEqualTo(ANY_1);
+        assertThat(guaranteed.commands()).contains(new NodeCommand.Release(A, failoverScenario.record.fencingToken()));
+        assertThat(guaranteed.record().primaryState().lease()).isEmpty();
     }
 
     @Test
-    void tellsOnceWhatWasLostWhenTheFormerPrimaryFollows() {
-        Facts facts = recovered();
-        DivergedTail tail = new DivergedTail(
-                2, Optional.of(new DivergedTail.Extent(new Lsn(50), new Lsn(120), 3)), Optional.of("/kept"));
-        DivergedTail later = new DivergedTail(3, Optional.empty(), Optional.of("/other"));
-        facts.exposure = new Exposure(Optional.empty(), Optional.empty(), List.of(tail, later));
-        facts.following(A, B, 2, 130);
-        FailoverDecision decision = facts.decide();
+    void reportsDataLossOnceWhenFormerPrimaryRejoins() {
+        FailoverScenario failoverScenario = recovered();
+        DivergedWal wal = new DivergedWal(
+                2, Optional.of(new DivergedWal.Extent(new Lsn(50), new Lsn(120), 3)), Optional.of("/kept"));
+        DivergedWal later = new DivergedWal(3, Optional.empty(), Optional.of("/other"));
+        failoverScenario.exposure = new DataLossExposure(Optional.empty(), Optional.empty(), List.of(wal, later));
+        failoverScenario.reportFollowing(A, B, 2, 130);
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.events())
-                .filteredOn(event -> event.type() == EventType.LOSS_DETERMINED)
+                .filteredOn(event -> event.type() == EventType.DATA_LOSS_MEASURED)
                 .singleElement()
                 .satisfies(event -> {
                     assertThat(event.evidence())
                             .containsEntry("bytes", "70")
                             .containsEntry("transactions", "3")
-                            .containsEntry("kept", "/kept")
-                            .containsEntry("lostIn", "2");
-                    assertThat(event.text()).startsWith("70 bytes with 3 committed transactions were lost with a");
+                            .containsEntry("retainedDirectory", "/kept")
+                            .containsEntry("lostInEpoch", "2");
+                    assertThat(event.message())
+                            .startsWith("Lost 70 bytes of WAL (3 committed transactions) on former primary a");
                 });
-        assertThat(facts.decide().events()).isEmpty();
-        assertThat(facts.record.openLosses()).isEmpty();
+        assertThat(failoverScenario.decide().events()).isEmpty();
+        assertThat(failoverScenario.record.pendingDataLossChecks()).isEmpty();
     }
 
     @Test
-    void aFormerPrimaryThatFollowsAsItIsHadNothingToLose() {
-        Facts facts = recovered();
-        facts.following(A, B, 2, 130);
-        assertThat(facts.decide().events())
-                .anyMatch(event -> event.type() == EventType.LOSS_DETERMINED
+    void reportsNoLossIfFormerPrimaryDidNotDiverge() {
+        FailoverScenario failoverScenario = recovered();
+        failoverScenario.reportFollowing(A, B, 2, 130);
+        assertThat(failoverScenario.decide().events())
+                .anyMatch(event -> event.type() == EventType.DATA_LOSS_MEASURED
                         && "0".equals(event.evidence().get("bytes")));
     }
 
     @Test
-    void whatCouldNotBeReadBeforeItWasReplacedIsToldAsUnknown() {
-        Facts facts = recovered();
-        DivergedTail unread = new DivergedTail(2, Optional.empty(), Optional.of("/kept"));
-        facts.exposure = new Exposure(Optional.empty(), Optional.empty(), List.of(unread));
-        facts.following(A, B, 2, 130);
-        assertThat(facts.decide().events())
-                .anyMatch(event -> event.type() == EventType.LOSS_DETERMINED
-                        && event.text().contains("will not be known")
+    void reportsUnknownLossIfDivergedWalWasUnreadable() {
+        FailoverScenario failoverScenario = recovered();
+        DivergedWal unread = new DivergedWal(2, Optional.empty(), Optional.of("/kept"));
+        failoverScenario.exposure = new DataLossExposure(Optional.empty(), Optional.empty(), List.of(unread));
+        failoverScenario.reportFollowing(A, B, 2, 130);
+        assertThat(failoverScenario.decide().events())
+                .anyMatch(event -> event.type() == EventType.DATA_LOSS_MEASURED
+                        && event.message().contains("cannot be measured")
                         && !event.evidence().containsKey("bytes"));
     }
 
     @Test
-    void aTailFromBeforeTheFailoverIsNotTakenForItsLoss() {
-        Facts facts = recovered();
-        DivergedTail old =
-                new DivergedTail(1, Optional.of(new DivergedTail.Extent(new Lsn(5), new Lsn(9), 1)), Optional.empty());
-        facts.exposure = new Exposure(Optional.empty(), Optional.empty(), List.of(old));
-        facts.following(A, B, 2, 130);
-        assertThat(facts.decide().events())
-                .anyMatch(event -> event.type() == EventType.LOSS_DETERMINED
+    void ignoresDivergedWalFromEarlierEpoch() {
+        FailoverScenario failoverScenario = recovered();
+        DivergedWal old =
+                new DivergedWal(1, Optional.of(new DivergedWal.Extent(new Lsn(5), new Lsn(9), 1)), Optional.empty());
+        failoverScenario.exposure = new DataLossExposure(Optional.empty(), Optional.empty(), List.of(old));
+        failoverScenario.reportFollowing(A, B, 2, 130);
+        assertThat(failoverScenario.decide().events())
+                .anyMatch(event -> event.type() == EventType.DATA_LOSS_MEASURED
                         && "0".equals(event.evidence().get("bytes")));
     }
 
-    /** {@code b} is the primary in place of {@code a}, which has not come back. */
-    private static Facts recovered() {
-        Facts facts = waiting();
-        facts.unreachable(C);
-        facts.pass(Duration.ofSeconds(1));
-        facts.detached(B, 1, 50);
-        facts.decide();
-        facts.exposure = new Exposure(Optional.of(LEASE), Optional.empty(), List.of());
-        facts.primary(B, 2, 60, Synchronous.NONE);
-        facts.exposure = Exposure.NONE;
-        facts.verdict = HealthStatus.HEALTHY;
-        facts.decide();
-        return facts;
+    /** Returns a cluster in which {@code b} has replaced {@code a}, which has not returned. */
+    private static FailoverScenario recovered() {
+        FailoverScenario failoverScenario = waitingForLeaseExpiry();
+        failoverScenario.markUnreachable(C);
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.reportDetached(B, 1, 50);
+        failoverScenario.decide();
+        failoverScenario.exposure = new DataLossExposure(Optional.of(LEASE), Optional.empty(), List.of());
+        failoverScenario.reportPrimary(B, 2, 60, SyncQuorum.NONE);
+        failoverScenario.exposure = DataLossExposure.NONE;
+        failoverScenario.verdict = HealthStatus.HEALTHY;
+        failoverScenario.decide();
+        return failoverScenario;
     }
 }

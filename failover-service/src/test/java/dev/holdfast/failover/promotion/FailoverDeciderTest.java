@@ -1,24 +1,24 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.ANY_1;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.AgentReport.Role;
-import dev.holdfast.failover.promotion.FailoverSnapshot.Verification;
+import dev.holdfast.failover.promotion.FailoverSnapshot.WriteVerification;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.replication.Handover;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.replication.Reign.TimelineStart;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.PrimaryState.TimelineStart;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,554 +31,585 @@ import org.junit.jupiter.api.Test;
 class FailoverDeciderTest {
 
     @Test
-    void leavesAWellClusterAlone() {
-        FailoverDecision decision = new Facts().decide();
-        assertThat(decision.changes()).isFalse();
-        assertThat(decision.orders()).isEmpty();
+    void doesNotChangeHealthyCluster() {
+        FailoverDecision decision = new FailoverScenario().decide();
+        assertThat(decision.hasChanges()).isFalse();
+        assertThat(decision.commands()).isEmpty();
     }
 
     @Test
-    void raisesTheEpochBeforeItDetachesTheSynchronousStandbys() {
-        Facts facts = new Facts().lost();
-        FailoverDecision decision = facts.decide();
+    void incrementsEpochBeforeDetachingStandbys() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.FENCING);
-        assertThat(decision.record().number()).isEqualTo(new OrderNumber(2, 2));
-        assertThat(decision.orders())
+        assertThat(decision.record().fencingToken()).isEqualTo(new FencingToken(2, 2));
+        assertThat(decision.commands())
                 .containsExactlyInAnyOrder(
-                        new Order.Detach(B, new OrderNumber(2, 2), new Synchronous(1, Set.of(A, C))),
-                        new Order.Detach(C, new OrderNumber(2, 2), new Synchronous(1, Set.of(A, B))));
-        assertThat(decision.events().getLast().evidence()).containsKeys("verdict", "claimed", "node.b");
+                        new NodeCommand.Detach(B, new FencingToken(2, 2), new SyncQuorum(1, Set.of(A, C))),
+                        new NodeCommand.Detach(C, new FencingToken(2, 2), new SyncQuorum(1, Set.of(A, B))));
+        assertThat(decision.events().getLast().evidence()).containsKeys("verdict", "guaranteed", "node.b");
     }
 
     @Test
-    void promotesTheOneThatHasMostOnceEnoughAreDetached() {
-        Facts facts = new Facts().lost();
-        facts.decide();
-        facts.detached(B, 1, 90);
-        FailoverDecision waiting = facts.decide();
-        assertThat(waiting.changes()).isFalse();
-        assertThat(code(waiting.inaction())).contains(Refusal.Code.TOO_FEW_STANDBYS);
-        facts.detached(C, 1, 100);
-        FailoverDecision decision = facts.decide();
-        OrderNumber number = decision.record().number();
-        assertThat(decision.orders())
+    void promotesHighestFlushLsnOnceQuorumIsDetached() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.decide();
+        failoverScenario.reportDetached(B, 1, 90);
+        FailoverDecision waiting = failoverScenario.decide();
+        assertThat(waiting.hasChanges()).isFalse();
+        assertThat(code(waiting.blockedReason())).contains(Rejection.Code.TOO_FEW_STANDBYS);
+        failoverScenario.reportDetached(C, 1, 100);
+        FailoverDecision decision = failoverScenario.decide();
+        FencingToken token = decision.record().fencingToken();
+        assertThat(decision.commands())
                 .contains(
-                        new Order.Promote(C, number, new Synchronous(1, Set.of(A, B))),
-                        new Order.Fence(A, number, Order.Mode.IMMEDIATE));
-        assertThat(decision.record().reign().claimed()).isEqualTo(new Synchronous(1, Set.of(A, B)));
+                        new NodeCommand.Promote(C, token, new SyncQuorum(1, Set.of(A, B))),
+                        new NodeCommand.Fence(A, token, NodeCommand.ShutdownMode.IMMEDIATE));
+        assertThat(decision.record().primaryState().guaranteed()).isEqualTo(new SyncQuorum(1, Set.of(A, B)));
     }
 
     @Test
     void breaksATieByPriority() {
-        Facts facts = new Facts().lost();
-        facts.tag(C, 5, false);
-        facts.decide();
-        facts.detached(B, 1, 100);
-        facts.detached(C, 1, 100);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(C);
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.setTraits(C, 5, false);
+        failoverScenario.decide();
+        failoverScenario.reportDetached(B, 1, 100);
+        failoverScenario.reportDetached(C, 1, 100);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(C);
     }
 
-    /** Two standbys have to confirm each write, and only one has what the candidate lacks. */
+    /** Two standbys must confirm each write, and only one has the WAL that the candidate lacks. */
     @Test
-    void promotesAStandbyThatLacksOnlyWhatWasNeverAcknowledged() {
-        Facts facts = new Facts();
-        Synchronous both = new Synchronous(2, Set.of(B, C));
-        facts.record = facts.record.with(facts.record.reign().withSettings(both, both, 1));
-        facts.tag(B, 0, true);
-        facts.lost().decide();
-        facts.detached(B, 1, 100);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.detached(C, 1, 90);
+    void promotesStandbyThatLacksOnlyUnacknowledgedWal() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        SyncQuorum both = new SyncQuorum(2, Set.of(B, C));
+        failoverScenario.record = failoverScenario.record.with(
+                failoverScenario.record.primaryState().withSettings(both, both, 1));
+        failoverScenario.setTraits(B, 0, true);
+        failoverScenario.failPrimary().decide();
+        failoverScenario.reportDetached(B, 1, 100);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.reportDetached(C, 1, 90);
 
-        FailoverDecision decision = facts.decide();
+        FailoverDecision decision = failoverScenario.decide();
 
-        assertThat(decision.record().reign().primary()).isEqualTo(C);
-        assertThat(decision.record().reign().claimed()).isEqualTo(new Synchronous(2, Set.of(A, B)));
+        assertThat(decision.record().primaryState().primary()).isEqualTo(C);
+        assertThat(decision.record().primaryState().guaranteed()).isEqualTo(new SyncQuorum(2, Set.of(A, B)));
     }
 
     @Test
-    void promotesNobodyFromAnotherTimeline() {
-        Facts facts = new Facts().lost();
-        facts.decide();
-        facts.detached(B, 7, 100);
-        facts.detached(C, 1, 90);
-        FailoverDecision decision = facts.decide();
+    void doesNotPromoteFromForkedTimeline() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.decide();
+        failoverScenario.reportDetached(B, 7, 100);
+        failoverScenario.reportDetached(C, 1, 90);
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.FENCING);
-        assertThat(code(decision.inaction())).contains(Refusal.Code.FORKED_TIMELINE);
+        assertThat(code(decision.blockedReason())).contains(Rejection.Code.FORKED_TIMELINE);
     }
 
     @Test
-    void doesNothingBelowQuorumOfVerdict() {
-        Facts facts = new Facts();
-        facts.unreachable(A);
-        facts.verdict = HealthStatus.UNKNOWN;
-        assertThat(facts.decide().changes()).isFalse();
+    void doesNothingWithoutObserverQuorum() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.markUnreachable(A);
+        failoverScenario.verdict = HealthStatus.UNKNOWN;
+        assertThat(failoverScenario.decide().hasChanges()).isFalse();
     }
 
     @Test
-    void refusesWhenTooFewStandbysAnswer() {
-        Facts facts = new Facts().lost();
-        facts.unreachable(C);
-        assertBlocked(facts, Refusal.Code.TOO_FEW_STANDBYS);
-        assertThat(facts.record.number().epoch()).isEqualTo(1);
+    void blocksWhenTooFewStandbysAreReachable() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.markUnreachable(C);
+        assertBlocked(failoverScenario, Rejection.Code.TOO_FEW_STANDBYS);
+        assertThat(failoverScenario.record.fencingToken().epoch()).isEqualTo(1);
     }
 
     @Test
-    void refusesWhilePaused() {
-        Facts facts = new Facts().lost();
-        facts.paused = true;
-        assertBlocked(facts, Refusal.Code.PAUSED);
-        facts.paused = false;
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    void blocksWhilePaused() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.paused = true;
+        assertBlocked(failoverScenario, Rejection.Code.PAUSED);
+        failoverScenario.paused = false;
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void refusesWhenNobodyMayBePromoted() {
-        Facts facts = new Facts().lost();
-        facts.tag(B, 0, true);
-        facts.tag(C, 0, true);
-        assertBlocked(facts, Refusal.Code.NO_CANDIDATE);
+    void blocksWhenNoStandbyIsEligible() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.setTraits(B, 0, true);
+        failoverScenario.setTraits(C, 0, true);
+        assertBlocked(failoverScenario, Rejection.Code.NO_CANDIDATE);
     }
 
     @Test
-    void refusesToFlapUntilAnOperatorHasAcknowledged() {
-        Facts facts = new Facts().lost();
-        facts.record = facts.record.withFailovers(List.of(facts.now.minusSeconds(60), facts.now.minusSeconds(30)));
-        assertBlocked(facts, Refusal.Code.FLAPPING);
-        facts.request = Optional.of(new OperatorRequest.AcknowledgeFlapping(1, "alice"));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    void blocksFlappingUntilAcknowledged() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.record = failoverScenario.record.withFailovers(
+                List.of(failoverScenario.now.minusSeconds(60), failoverScenario.now.minusSeconds(30)));
+        assertBlocked(failoverScenario, Rejection.Code.FLAPPING);
+        failoverScenario.request = Optional.of(new OperatorRequest.AcknowledgeFlapping(1, "alice"));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void refusesWhenNothingIsProvenOfTheStandbysYet() {
-        Facts facts = new Facts().lost();
-        facts.record = PrimaryRecord.initial(A, 1, ANY_1, facts.now);
-        assertBlocked(facts, Refusal.Code.TOO_FEW_STANDBYS);
+    void blocksUntilQuorumIsGuaranteed() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.record = PrimaryRecord.initial(A, 1, ANY_1, failoverScenario.now);
+        assertBlocked(failoverScenario, Rejection.Code.TOO_FEW_STANDBYS);
     }
 
     @Test
-    void restartsInPlaceWhenThePolicySaysSoOrNobodyIsReady() {
-        Facts facts = new Facts();
-        facts.policy = Facts.policy(FailoverPolicy.Durability.QUORUM, FailoverPolicy.OnCrash.RESTART);
-        facts.stopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
-        assertThat(facts.decide().orders()).contains(facts.resume(100));
-        Facts alone = new Facts();
-        alone.stopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
-        alone.unreachable(B);
+    void restartsInPlaceByPolicyOrWithoutReadyStandbys() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.policy =
+                FailoverScenario.policy(FailoverPolicy.Durability.QUORUM, FailoverPolicy.OnCrash.RESTART);
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
+        assertThat(failoverScenario.decide().commands()).contains(failoverScenario.resumeCommand(100));
+        FailoverScenario alone = new FailoverScenario();
+        alone.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 1, 100);
+        alone.markUnreachable(B);
         FailoverDecision decision = alone.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
-        assertThat(decision.orders()).contains(alone.resume(100));
+        assertThat(decision.commands()).contains(alone.resumeCommand(100));
     }
 
-    /** Its agent marks a primary that is down as a standby, and somebody else has started it. */
+    /** The agent marks a stopped primary as a standby, and the server was then started externally. */
     @Test
-    void makesAPrimaryOfTheStandbyThatItHasBecomeAndReplacesItWhenThatFails() {
-        Facts facts = new Facts();
-        facts.detached(A, 1, 100);
-        assertThat(facts.decide().orders()).contains(facts.resume(100));
+    void resumesDemotedPrimaryAndReplacesItIfThatFails() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.reportDetached(A, 1, 100);
+        assertThat(failoverScenario.decide().commands()).contains(failoverScenario.resumeCommand(100));
         for (int i = 0; i < 60; i++) {
-            facts.pass(Duration.ofSeconds(1));
-            facts.detached(A, 1, 100);
-            facts.following(B, A, 1, 100);
-            facts.following(C, A, 1, 100);
-            facts.decide();
+            failoverScenario.advanceClock(Duration.ofSeconds(1));
+            failoverScenario.reportDetached(A, 1, 100);
+            failoverScenario.reportFollowing(B, A, 1, 100);
+            failoverScenario.reportFollowing(C, A, 1, 100);
+            failoverScenario.decide();
         }
-        assertThat(facts.record.number().epoch()).isGreaterThan(1);
+        assertThat(failoverScenario.record.fencingToken().epoch()).isGreaterThan(1);
     }
 
     @Test
-    void refusesASecondOperationAndAStaleRequest() {
-        Facts facts = Facts.promoting();
-        facts.request = Optional.of(new OperatorRequest.Switchover(2, "alice", Optional.empty(), ""));
-        assertThat(code(facts.decide().refused())).contains(Refusal.Code.OPERATION_RUNS);
-        facts.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
-        assertThat(code(facts.decide().refused())).contains(Refusal.Code.STALE_EPOCH);
-        facts.request = Optional.of(new OperatorRequest.Cancel(2, "alice"));
-        assertThat(code(facts.decide().refused())).contains(Refusal.Code.POINT_OF_NO_RETURN);
+    void rejectsConcurrentAndStaleRequests() {
+        FailoverScenario failoverScenario = FailoverScenario.promoting();
+        failoverScenario.request = Optional.of(new OperatorRequest.Switchover(2, "alice", Optional.empty(), ""));
+        assertThat(code(failoverScenario.decide().rejection())).contains(Rejection.Code.OPERATION_IN_PROGRESS);
+        failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
+        assertThat(code(failoverScenario.decide().rejection())).contains(Rejection.Code.STALE_EPOCH);
+        failoverScenario.request = Optional.of(new OperatorRequest.Cancel(2, "alice"));
+        assertThat(code(failoverScenario.decide().rejection())).contains(Rejection.Code.POINT_OF_NO_RETURN);
     }
 
     @Test
-    void losesDataOnlyForAReasonAndClaimsNothingAfterwards() {
-        Facts facts = new Facts().lost();
-        facts.unreachable(C);
-        facts.decide();
-        facts.request = Optional.of(new OperatorRequest.Failover(1, "alice", Optional.empty(), true, " "));
-        assertThat(code(facts.decide().refused())).contains(Refusal.Code.REASON_MISSING);
-        facts.request = Optional.of(new OperatorRequest.Failover(1, "alice", Optional.empty(), true, "the rest burnt"));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.detached(B, 1, 90);
-        facts.decide();
-        assertThat(facts.record.phase()).isEqualTo(FailoverPhase.FENCING);
-        facts.pass(Facts.FENCE);
-        FailoverDecision decision = facts.decide();
-        assertThat(decision.record().reign().primary()).isEqualTo(B);
-        assertThat(decision.record().reign().claimed()).isEqualTo(Synchronous.NONE);
-        assertThat(decision.events().getLast().evidence()).containsEntry("allowDataLoss", "the rest burnt");
+    void allowDataLossRequiresReasonAndClearsGuarantee() {
+        FailoverScenario failoverScenario = new FailoverScenario().failPrimary();
+        failoverScenario.markUnreachable(C);
+        failoverScenario.decide();
+        failoverScenario.request = Optional.of(new OperatorRequest.Failover(1, "alice", Optional.empty(), true, " "));
+        assertThat(code(failoverScenario.decide().rejection())).contains(Rejection.Code.REASON_MISSING);
+        failoverScenario.request = Optional.of(
+                new OperatorRequest.Failover(1, "alice", Optional.empty(), true, "other nodes were destroyed"));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.reportDetached(B, 1, 90);
+        failoverScenario.decide();
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.advanceClock(FailoverScenario.FENCE);
+        FailoverDecision decision = failoverScenario.decide();
+        assertThat(decision.record().primaryState().primary()).isEqualTo(B);
+        assertThat(decision.record().primaryState().guaranteed()).isEqualTo(SyncQuorum.NONE);
+        assertThat(decision.events().getLast().evidence()).containsEntry("allowDataLoss", "other nodes were destroyed");
     }
 
-    /** {@code b} was promoted and lost before anybody heard of it, and {@code c} alone is left, which has followed it. */
+    /** {@code b} was promoted and failed before that was observed. Only {@code c}, which followed it, remains. */
     @Test
-    void anOperatorMayHaveThePromotedWhoFollowedAPrimaryThatNobodySaw() {
-        Facts facts = Facts.promoting();
-        facts.unreachable(B);
-        FailoverDecision decision = afterDataLossIsAllowed(facts);
+    void allowDataLossPromotesFollowerOfUnconfirmedPrimary() {
+        FailoverScenario failoverScenario = FailoverScenario.promoting();
+        failoverScenario.markUnreachable(B);
+        FailoverDecision decision = afterDataLossIsAllowed(failoverScenario);
 
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.PROMOTING);
-        assertThat(decision.record().reign().primary()).isEqualTo(C);
-        assertThat(decision.record().reign().history())
+        assertThat(decision.record().primaryState().primary()).isEqualTo(C);
+        assertThat(decision.record().primaryState().history())
                 .containsExactly(new TimelineStart(1, Lsn.ZERO), new TimelineStart(2, new Lsn(100)));
-        assertThat(decision.record().reign().opensNewTimeline()).isTrue();
+        assertThat(decision.record().primaryState().opensNewTimeline()).isTrue();
         assertThat(decision.events().getLast().evidence())
-                .containsEntry("allowDataLoss", "the rest burnt")
-                .hasEntrySatisfying("node.c", told -> assertThat(told).contains("on timeline 2"));
+                .containsEntry("allowDataLoss", "other nodes were destroyed")
+                .hasEntrySatisfying(
+                        "node.c", description -> assertThat(description).contains("on timeline 2"));
     }
 
-    /** Both {@code b} and {@code a} may have opened timeline 2: nobody could tell later who is on the same one as {@code c}. */
+    /**
+     * Both {@code b} and {@code a} may have created timeline 2, so it is unknown which nodes share the history of
+     * {@code c}.
+     */
     @Test
-    void nobodyIsPromotedFromATimelineThatTwoMayHaveOpened() {
-        Facts facts = Facts.promoting();
-        facts.unreachable(B);
-        facts.pass(Duration.ofSeconds(4));
-        facts.decide();
-        facts.detached(A, 1, 100);
-        facts.detached(C, 1, 90);
-        assertThat(facts.decide().record().reign().primary()).isEqualTo(A);
-        facts.unreachable(A);
+    void doesNotPromoteFromAmbiguousTimeline() {
+        FailoverScenario failoverScenario = FailoverScenario.promoting();
+        failoverScenario.markUnreachable(B);
+        failoverScenario.advanceClock(Duration.ofSeconds(4));
+        failoverScenario.decide();
+        failoverScenario.reportDetached(A, 1, 100);
+        failoverScenario.reportDetached(C, 1, 90);
+        assertThat(failoverScenario.decide().record().primaryState().primary()).isEqualTo(A);
+        failoverScenario.markUnreachable(A);
 
-        FailoverDecision decision = afterDataLossIsAllowed(facts);
+        FailoverDecision decision = afterDataLossIsAllowed(failoverScenario);
 
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.BLOCKED);
-        assertThat(decision.record().reign().primary()).isEqualTo(A);
+        assertThat(decision.record().primaryState().primary()).isEqualTo(A);
     }
 
-    /** The promotion takes too long, {@code c} is found on timeline 2, and an operator has it promoted whatever is lost. */
-    private static FailoverDecision afterDataLossIsAllowed(Facts facts) {
-        facts.pass(Duration.ofSeconds(4));
-        facts.decide();
-        facts.detached(C, 2, 110);
-        facts.pass(Facts.FENCE);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
-        long epoch = facts.record.number().epoch();
-        facts.request =
-                Optional.of(new OperatorRequest.Failover(epoch, "alice", Optional.empty(), true, "the rest burnt"));
-        facts.decide();
-        facts.detached(C, 2, 110);
-        facts.pass(Facts.FENCE);
-        return facts.decide();
-    }
-
-    @Test
-    void replacesWhomAnOperatorWantedLikeAnyPrimaryThatIsLost() {
-        Facts facts = new Facts();
-        facts.request = Optional.of(new OperatorRequest.Failover(1, "alice", Optional.of(C), false, "a drill"));
-        facts.decide();
-        facts.detached(B, 1, 100);
-        facts.detached(C, 1, 100);
-        facts.decide();
-        facts.primary(C, 2, 110, facts.record.reign().wanted());
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.REPOINTING);
-        facts.following(A, C, 2, 110);
-        facts.following(B, C, 2, 110);
-
-        assertThat(facts.lost().decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    /**
+     * The promotion times out, {@code c} is found on timeline 2, and an operator requests a failover with data loss
+     * allowed.
+     */
+    private static FailoverDecision afterDataLossIsAllowed(FailoverScenario failoverScenario) {
+        failoverScenario.advanceClock(Duration.ofSeconds(4));
+        failoverScenario.decide();
+        failoverScenario.reportDetached(C, 2, 110);
+        failoverScenario.advanceClock(FailoverScenario.FENCE);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.BLOCKED);
+        long epoch = failoverScenario.record.fencingToken().epoch();
+        failoverScenario.request = Optional.of(
+                new OperatorRequest.Failover(epoch, "alice", Optional.empty(), true, "other nodes were destroyed"));
+        failoverScenario.decide();
+        failoverScenario.reportDetached(C, 2, 110);
+        failoverScenario.advanceClock(FailoverScenario.FENCE);
+        return failoverScenario.decide();
     }
 
     @Test
-    void putsThePrimaryBackWhenASwitchoverIsCancelled() {
-        Facts facts = new Facts();
-        facts.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
-        facts.decide();
-        facts.stopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
-        facts.request = Optional.of(new OperatorRequest.Cancel(2, "alice"));
-        FailoverDecision decision = facts.decide();
+    void replacesRequestedTargetWhenItFails() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.request =
+                Optional.of(new OperatorRequest.Failover(1, "alice", Optional.of(C), false, "a drill"));
+        failoverScenario.decide();
+        failoverScenario.reportDetached(B, 1, 100);
+        failoverScenario.reportDetached(C, 1, 100);
+        failoverScenario.decide();
+        failoverScenario.reportPrimary(
+                C, 2, 110, failoverScenario.record.primaryState().desired());
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.REPOINTING);
+        failoverScenario.reportFollowing(A, C, 2, 110);
+        failoverScenario.reportFollowing(B, C, 2, 110);
+
+        assertThat(failoverScenario.failPrimary().decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    }
+
+    @Test
+    void resumesPrimaryWhenSwitchoverIsCanceled() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
+        failoverScenario.decide();
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 120);
+        failoverScenario.request = Optional.of(new OperatorRequest.Cancel(2, "alice"));
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.REPOINTING);
-        assertThat(decision.record().reign().primary()).isEqualTo(A);
-        assertThat(decision.orders()).contains(facts.resume(100));
+        assertThat(decision.record().primaryState().primary()).isEqualTo(A);
+        assertThat(decision.commands()).contains(failoverScenario.resumeCommand(100));
     }
 
-    /** Its agent may still be at what comes before the stop, and goes on with it unless it is called off. */
+    /** The agent may still be preparing the shutdown, and continues unless the command is superseded. */
     @Test
-    void callsTheStopOffWhenASwitchoverEndsBeforeThePrimaryHasStopped() {
-        for (boolean cancelled : List.of(true, false)) {
-            Facts facts = new Facts();
-            facts.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
-            facts.decide();
-            facts.primary(A, 1, 110, ANY_1);
-            if (cancelled) {
-                facts.request = Optional.of(new OperatorRequest.Cancel(2, "alice"));
+    void cancelsShutdownWhenSwitchoverEndsBeforePrimaryStops() {
+        for (boolean canceled : List.of(true, false)) {
+            FailoverScenario failoverScenario = new FailoverScenario();
+            failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
+            failoverScenario.decide();
+            failoverScenario.reportPrimary(A, 1, 110, ANY_1);
+            if (canceled) {
+                failoverScenario.request = Optional.of(new OperatorRequest.Cancel(2, "alice"));
             } else {
-                facts.pass(Facts.FENCE);
+                failoverScenario.advanceClock(FailoverScenario.FENCE);
             }
-            FailoverDecision decision = facts.decide();
+            FailoverDecision decision = failoverScenario.decide();
             assertThat(decision.record().phase()).isEqualTo(FailoverPhase.REPOINTING);
-            assertThat(decision.record().number().epoch()).isEqualTo(3);
-            assertThat(decision.orders())
-                    .contains(new Order.Resume(A, decision.record().number()));
+            assertThat(decision.record().fencingToken().epoch()).isEqualTo(3);
+            assertThat(decision.commands())
+                    .contains(new NodeCommand.Resume(A, decision.record().fencingToken()));
         }
     }
 
     @Test
-    void endsAFailoverOnceTheClusterHasBeenLookedThroughUnlessThatTakesLong() {
-        Facts facts = Facts.recovering();
-        facts.following(A, B, 2, 110);
-        facts.looked = false;
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.RECOVERING);
-        Facts lasting = Facts.recovering();
-        lasting.following(A, B, 2, 110);
-        lasting.looked = false;
-        lasting.decide();
+    void completesFailoverAfterConsistencyCheckOrTimeout() {
+        FailoverScenario failoverScenario = FailoverScenario.recovering();
+        failoverScenario.reportFollowing(A, B, 2, 110);
+        failoverScenario.consistencyChecked = false;
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.RECOVERING);
+        FailoverScenario timedOut = FailoverScenario.recovering();
+        timedOut.reportFollowing(A, B, 2, 110);
+        timedOut.consistencyChecked = false;
+        timedOut.decide();
 
-        facts.looked = true;
-        lasting.pass(lasting.policy.timing().verify());
+        failoverScenario.consistencyChecked = true;
+        timedOut.advanceClock(timedOut.policy.timing().verify());
 
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.STEADY);
-        assertThat(lasting.decide().record().phase()).isEqualTo(FailoverPhase.STEADY);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.STEADY);
+        assertThat(timedOut.decide().record().phase()).isEqualTo(FailoverPhase.STEADY);
     }
 
     @Test
-    void takesALossAfterWritesHaveWorkedAgainForAnotherFailover() {
-        Facts facts = Facts.recovering().lost();
-        FailoverDecision decision = facts.decide();
+    void startsSeparateFailoverForFailureDuringRecovery() {
+        FailoverScenario failoverScenario = FailoverScenario.recovering().failPrimary();
+        FailoverDecision decision = failoverScenario.decide();
 
-        assertThat(decision.taken().getFirst().from()).isEqualTo(FailoverPhase.RECOVERING);
-        assertThat(decision.record().handover().map(Handover::former).filter(A::equals))
+        assertThat(decision.transitions().getFirst().from()).isEqualTo(FailoverPhase.RECOVERING);
+        assertThat(decision.record()
+                        .activeFailover()
+                        .map(ActiveFailover::formerPrimary)
+                        .filter(A::equals))
                 .isEmpty();
     }
 
     @Test
-    void clonesWhatMayHoldAnotherTimelineOfTheSameNumber() {
-        Facts facts = Facts.repointing();
-        // b has opened timeline 2, which nobody followed, and a opens another of that number.
-        facts.following(A, B, 1, 100);
-        facts.lost().decide();
-        facts.detached(C, 1, 100);
-        facts.detached(A, 1, 100);
-        facts.decide();
-        assertThat(facts.record.phase()).isEqualTo(FailoverPhase.PROMOTING);
-        facts.primary(
-                facts.record.reign().primary(), 2, 110, facts.record.reign().wanted());
-        facts.verdict = HealthStatus.HEALTHY;
-        FailoverDecision decision = facts.decide();
-        assertThat(decision.record().doubtful()).containsExactly(B);
+    void reinitializesNodeOnAmbiguousTimeline() {
+        FailoverScenario failoverScenario = FailoverScenario.repointing();
+        // b created timeline 2, which no standby followed, and a creates another timeline with the same ID.
+        failoverScenario.reportFollowing(A, B, 1, 100);
+        failoverScenario.failPrimary().decide();
+        failoverScenario.reportDetached(C, 1, 100);
+        failoverScenario.reportDetached(A, 1, 100);
+        failoverScenario.decide();
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.PROMOTING);
+        failoverScenario.reportPrimary(
+                failoverScenario.record.primaryState().primary(),
+                2,
+                110,
+                failoverScenario.record.primaryState().desired());
+        failoverScenario.verdict = HealthStatus.HEALTHY;
+        FailoverDecision decision = failoverScenario.decide();
+        assertThat(decision.record().pendingReinit()).containsExactly(B);
     }
 
     @Test
-    void strengthensTheClaimOnlyWhenTheOlderRowsHaveArrived() {
-        Facts facts = new Facts();
-        Synchronous stronger = new Synchronous(1, Set.of(B));
-        facts.record = facts.record.with(facts.record.reign().withSettings(ANY_1, stronger, 1));
-        facts.primary(A, 1, 100, new AgentReport.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(99))));
-        assertThat(facts.decide().record().reign().claimed()).isEqualTo(ANY_1);
-        facts.primary(A, 1, 100, new AgentReport.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(100))));
-        assertThat(facts.decide().record().reign().claimed()).isEqualTo(stronger);
+    void strengthensGuaranteeOnlyAfterOlderWalIsFlushed() {
+        FailoverScenario failoverScenario = new FailoverScenario();
+        SyncQuorum stronger = new SyncQuorum(1, Set.of(B));
+        failoverScenario.record = failoverScenario.record.with(
+                failoverScenario.record.primaryState().withSettings(ANY_1, stronger, 1));
+        failoverScenario.reportPrimary(
+                A, 1, 100, new AgentReport.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(99))));
+        assertThat(failoverScenario.decide().record().primaryState().guaranteed())
+                .isEqualTo(ANY_1);
+        failoverScenario.reportPrimary(
+                A, 1, 100, new AgentReport.Sender(stronger, new Lsn(100), Map.of(B, new Lsn(100))));
+        assertThat(failoverScenario.decide().record().primaryState().guaranteed())
+                .isEqualTo(stronger);
     }
 
     @Test
-    void tellsThatWritesWait() {
-        Facts facts = Facts.repointing();
-        assertThat(facts.decide().inaction()).isEmpty();
-        facts.pass(Duration.ofSeconds(3));
-        assertThat(code(facts.decide().inaction())).contains(Refusal.Code.TOO_FEW_STANDBYS);
+    void reportsBlockedCommits() {
+        FailoverScenario failoverScenario = FailoverScenario.repointing();
+        assertThat(failoverScenario.decide().blockedReason()).isEmpty();
+        failoverScenario.advanceClock(Duration.ofSeconds(3));
+        assertThat(code(failoverScenario.decide().blockedReason())).contains(Rejection.Code.TOO_FEW_STANDBYS);
     }
 
     @Test
-    void saysThatNoWriteWasTakenUntilItIsTimeToTryAnother() {
-        Facts facts = Facts.verifying();
-        Duration verify = facts.policy.timing().verify();
-        facts.pass(verify);
-        assertThat(code(facts.decide().record().blocked())).contains(Refusal.Code.VERIFICATION_FAILED);
+    void reportsFailedVerificationUntilRetry() {
+        FailoverScenario failoverScenario = FailoverScenario.verifying();
+        Duration verify = failoverScenario.policy.timing().verify();
+        failoverScenario.advanceClock(verify);
+        assertThat(code(failoverScenario.decide().record().blocked())).contains(Rejection.Code.VERIFICATION_FAILED);
 
-        facts.pass(verify.minusMillis(1));
-        assertThat(facts.decide().changes()).isFalse();
-        facts.verdict = HealthStatus.UNKNOWN;
-        facts.paused = true;
-        assertThat(facts.decide().changes()).isFalse();
+        failoverScenario.advanceClock(verify.minusMillis(1));
+        assertThat(failoverScenario.decide().hasChanges()).isFalse();
+        failoverScenario.verdict = HealthStatus.UNKNOWN;
+        failoverScenario.paused = true;
+        assertThat(failoverScenario.decide().hasChanges()).isFalse();
 
-        facts.verdict = HealthStatus.HEALTHY;
-        facts.pass(Duration.ofMillis(1));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.VERIFYING);
+        failoverScenario.verdict = HealthStatus.HEALTHY;
+        failoverScenario.advanceClock(Duration.ofMillis(1));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.VERIFYING);
     }
 
     @Test
-    void replacesAPrimaryThatTookNoWriteAsSoonAsItIsLost() {
-        Facts facts = Facts.verifying();
-        facts.following(A, B, 2, 110);
-        facts.pass(facts.policy.timing().verify());
-        facts.decide();
+    void replacesUnverifiedPrimaryAsSoonAsItFails() {
+        FailoverScenario failoverScenario = FailoverScenario.verifying();
+        failoverScenario.reportFollowing(A, B, 2, 110);
+        failoverScenario.advanceClock(failoverScenario.policy.timing().verify());
+        failoverScenario.decide();
 
-        assertThat(facts.lost().decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        assertThat(failoverScenario.failPrimary().decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void decidingAgainOnTheSameFactsChangesNothing() {
-        for (Facts facts :
-                List.of(Facts.promoting(), Facts.repointing(), Facts.verifying(), Facts.blockedAfterPromotion())) {
-            FailoverDecision once = facts.decide();
-            FailoverDecision again = facts.decide();
-            assertThat(again.changes()).isFalse();
-            assertThat(again.orders()).isEqualTo(once.orders());
+    void repeatedDecisionIsIdempotent() {
+        for (FailoverScenario failoverScenario : List.of(
+                FailoverScenario.promoting(),
+                FailoverScenario.repointing(),
+                FailoverScenario.verifying(),
+                FailoverScenario.blockedAfterPromotion())) {
+            FailoverDecision once = failoverScenario.decide();
+            FailoverDecision again = failoverScenario.decide();
+            assertThat(again.hasChanges()).isFalse();
+            assertThat(again.commands()).isEqualTo(once.commands());
         }
     }
 
     @Test
-    void visitsEveryEdge() {
-        Set<FailoverEdge> taken = new HashSet<>();
-        for (Facts facts : stories()) {
-            taken.addAll(facts.decide().taken());
+    void coversEveryTransition() {
+        Set<FailoverTransition> applied = new HashSet<>();
+        for (FailoverScenario failoverScenario : scenarios()) {
+            applied.addAll(failoverScenario.decide().transitions());
         }
-        assertThat(FailoverEdges.TABLE.edges())
-                .allSatisfy(edge -> assertThat(taken).contains(edge));
+        assertThat(FailoverTransitions.TABLE.transitions())
+                .allSatisfy(transition -> assertThat(applied).contains(transition));
     }
 
-    /** One for each edge, in the order of the table, up to the decision that takes it. */
-    private static List<Facts> stories() {
-        List<Facts> stories = new ArrayList<>();
-        stories.add(asked(new Facts(), new OperatorRequest.Switchover(1, "alice", Optional.empty(), "")));
+    /** Returns one scenario per transition, in table order, each just before the decision that applies it. */
+    private static List<FailoverScenario> scenarios() {
+        List<FailoverScenario> scenarios = new ArrayList<>();
+        scenarios.add(
+                withRequest(new FailoverScenario(), new OperatorRequest.Switchover(1, "alice", Optional.empty(), "")));
         OperatorRequest failover = new OperatorRequest.Failover(1, "alice", Optional.empty(), false, "a drill");
-        stories.add(asked(new Facts(), failover));
-        stories.add(new Facts().lost());
-        stories.add(asked(suspected(new Facts()), failover));
-        stories.add(suspected(new Facts()));
-        Facts unfinished = suspected(Facts.repointing());
-        stories.add(unfinished);
-        Facts begins = suspected(new Facts().lost());
-        stories.add(begins);
-        Facts refused = suspected(new Facts().lost());
-        refused.paused = true;
-        refused.pass(Duration.ofSeconds(1));
-        stories.add(refused);
-        stories.add(asked(blocked(), failover));
-        Facts well = blocked();
-        well.primary(A, 1, 100, ANY_1);
-        well.verdict = HealthStatus.HEALTHY;
-        stories.add(well);
-        Facts gone = blocked();
-        gone.paused = false;
-        stories.add(gone);
-        Facts served = serving();
+        scenarios.add(withRequest(new FailoverScenario(), failover));
+        scenarios.add(new FailoverScenario().failPrimary());
+        scenarios.add(withRequest(suspected(new FailoverScenario()), failover));
+        scenarios.add(suspected(new FailoverScenario()));
+        FailoverScenario unfinished = suspected(FailoverScenario.repointing());
+        scenarios.add(unfinished);
+        FailoverScenario starting = suspected(new FailoverScenario().failPrimary());
+        scenarios.add(starting);
+        FailoverScenario rejected = suspected(new FailoverScenario().failPrimary());
+        rejected.paused = true;
+        rejected.advanceClock(Duration.ofSeconds(1));
+        scenarios.add(rejected);
+        scenarios.add(withRequest(blocked(), failover));
+        FailoverScenario healthy = blocked();
+        healthy.reportPrimary(A, 1, 100, ANY_1);
+        healthy.verdict = HealthStatus.HEALTHY;
+        scenarios.add(healthy);
+        FailoverScenario unblocked = blocked();
+        unblocked.paused = false;
+        scenarios.add(unblocked);
+        FailoverScenario served = serving();
         served.verdict = HealthStatus.HEALTHY;
-        stories.add(served);
-        stories.add(serving().lost());
-        Facts switching = asked(new Facts(), new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
+        scenarios.add(served);
+        scenarios.add(serving().failPrimary());
+        FailoverScenario switching =
+                withRequest(new FailoverScenario(), new OperatorRequest.Switchover(1, "alice", Optional.empty(), ""));
         switching.decide();
-        stories.add(asked(switching, new OperatorRequest.Cancel(2, "alice")));
-        Facts late = Facts.promoting();
-        late.pass(Duration.ofSeconds(4));
-        late.unreachable(B);
+        scenarios.add(withRequest(switching, new OperatorRequest.Cancel(2, "alice")));
+        FailoverScenario late = FailoverScenario.promoting();
+        late.advanceClock(Duration.ofSeconds(4));
+        late.markUnreachable(B);
         late.decide();
-        late.primary(B, 2, 110, late.record.reign().wanted());
-        stories.add(late);
-        Facts leased = AsyncDecisionsTest.leased().lost();
+        late.reportPrimary(B, 2, 110, late.record.primaryState().desired());
+        scenarios.add(late);
+        FailoverScenario leased = AsyncDecisionsTest.leased().failPrimary();
         leased.decide();
         leased.verdict = HealthStatus.HEALTHY;
-        leased.primary(A, 1, 100, Synchronous.NONE);
-        stories.add(leased);
-        Facts fenced = new Facts().lost();
+        leased.reportPrimary(A, 1, 100, SyncQuorum.NONE);
+        scenarios.add(leased);
+        FailoverScenario fenced = new FailoverScenario().failPrimary();
         fenced.decide();
-        fenced.detached(B, 1, 100);
-        fenced.detached(C, 1, 100);
-        stories.add(fenced);
-        Facts forced = new Facts().lost();
-        forced.request =
-                Optional.of(new OperatorRequest.Failover(1, "alice", Optional.empty(), true, "the rest burnt"));
+        fenced.reportDetached(B, 1, 100);
+        fenced.reportDetached(C, 1, 100);
+        scenarios.add(fenced);
+        FailoverScenario forced = new FailoverScenario().failPrimary();
+        forced.request = Optional.of(
+                new OperatorRequest.Failover(1, "alice", Optional.empty(), true, "other nodes were destroyed"));
         forced.decide();
-        forced.detached(B, 1, 90);
-        forced.pass(Facts.FENCE);
-        stories.add(forced);
-        Facts abrupt = AsyncDecisionsTest.switchingOver();
-        abrupt.stopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
-        stories.add(abrupt);
-        Facts alone = new Facts().lost();
+        forced.reportDetached(B, 1, 90);
+        forced.advanceClock(FailoverScenario.FENCE);
+        scenarios.add(forced);
+        FailoverScenario abrupt = AsyncDecisionsTest.switchingOver();
+        abrupt.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 0);
+        scenarios.add(abrupt);
+        FailoverScenario alone = new FailoverScenario().failPrimary();
         alone.decide();
-        alone.pass(Facts.FENCE);
-        stories.add(alone);
-        Facts hung = Facts.promoting();
-        hung.unreachable(B);
-        hung.pass(Duration.ofSeconds(4));
+        alone.advanceClock(FailoverScenario.FENCE);
+        scenarios.add(alone);
+        FailoverScenario hung = FailoverScenario.promoting();
+        hung.markUnreachable(B);
+        hung.advanceClock(Duration.ofSeconds(4));
         hung.decide();
-        hung.pass(Facts.FENCE);
-        stories.add(hung);
-        Facts promoted = Facts.promoting();
-        promoted.primary(B, 2, 110, promoted.record.reign().wanted());
+        hung.advanceClock(FailoverScenario.FENCE);
+        scenarios.add(hung);
+        FailoverScenario promoted = FailoverScenario.promoting();
+        promoted.reportPrimary(B, 2, 110, promoted.record.primaryState().desired());
         promoted.verdict = HealthStatus.HEALTHY;
-        stories.add(promoted);
-        Facts hangs = Facts.promoting();
-        hangs.pass(Duration.ofSeconds(4));
-        stories.add(hangs);
-        stories.add(Facts.repointing().lost());
-        Facts followed = Facts.repointing();
-        followed.following(C, B, 2, 110);
-        stories.add(followed);
-        stories.add(Facts.verifying().lost());
-        Facts verified = Facts.verifying();
-        verified.verification = Optional.of(new Verification(2, true, "read back"));
-        stories.add(verified);
-        Facts unverified = Facts.verifying();
-        unverified.pass(Duration.ofSeconds(3));
-        stories.add(unverified);
-        stories.add(Facts.recovering().lost());
-        Facts whole = Facts.recovering();
-        whole.following(A, B, 2, 110);
-        stories.add(whole);
-        Facts lasting = Facts.recovering();
-        lasting.pass(Duration.ofSeconds(30));
-        stories.add(lasting);
-        Facts fencing = new Facts().lost();
+        scenarios.add(promoted);
+        FailoverScenario hangs = FailoverScenario.promoting();
+        hangs.advanceClock(Duration.ofSeconds(4));
+        scenarios.add(hangs);
+        scenarios.add(FailoverScenario.repointing().failPrimary());
+        FailoverScenario followed = FailoverScenario.repointing();
+        followed.reportFollowing(C, B, 2, 110);
+        scenarios.add(followed);
+        scenarios.add(FailoverScenario.verifying().failPrimary());
+        FailoverScenario verified = FailoverScenario.verifying();
+        verified.verification = Optional.of(new WriteVerification(2, true, "read back"));
+        scenarios.add(verified);
+        FailoverScenario unverified = FailoverScenario.verifying();
+        unverified.advanceClock(Duration.ofSeconds(3));
+        scenarios.add(unverified);
+        scenarios.add(FailoverScenario.recovering().failPrimary());
+        FailoverScenario fullyRecovered = FailoverScenario.recovering();
+        fullyRecovered.reportFollowing(A, B, 2, 110);
+        scenarios.add(fullyRecovered);
+        FailoverScenario timedOut = FailoverScenario.recovering();
+        timedOut.advanceClock(Duration.ofSeconds(30));
+        scenarios.add(timedOut);
+        FailoverScenario fencing = new FailoverScenario().failPrimary();
         fencing.decide();
-        for (Facts facts : List.of(
-                new Facts(),
-                suspected(new Facts()),
+        for (FailoverScenario failoverScenario : List.of(
+                new FailoverScenario(),
+                suspected(new FailoverScenario()),
                 fencing,
-                Facts.promoting(),
-                Facts.repointing(),
-                Facts.verifying(),
-                Facts.recovering())) {
-            stories.add(StaleRecordTest.restored(facts));
+                FailoverScenario.promoting(),
+                FailoverScenario.repointing(),
+                FailoverScenario.verifying(),
+                FailoverScenario.recovering())) {
+            scenarios.add(StaleRecordTest.restored(failoverScenario));
         }
-        return stories;
+        return scenarios;
     }
 
-    private static Facts asked(Facts facts, OperatorRequest request) {
-        facts.request = Optional.of(request);
-        return facts;
+    private static FailoverScenario withRequest(FailoverScenario failoverScenario, OperatorRequest request) {
+        failoverScenario.request = Optional.of(request);
+        return failoverScenario;
     }
 
-    /** As a controller leaves it that stops right after it had doubts. */
-    private static Facts suspected(Facts facts) {
-        facts.record = facts.record.in(FailoverPhase.SUSPECTED, facts.now, Optional.empty());
-        return facts;
+    /** Simulates a controller that stopped right after it suspected the primary. */
+    private static FailoverScenario suspected(FailoverScenario failoverScenario) {
+        failoverScenario.record =
+                failoverScenario.record.transitionTo(FailoverPhase.SUSPECTED, failoverScenario.now, Optional.empty());
+        return failoverScenario;
     }
 
-    private static Facts blocked() {
-        Facts facts = suspected(new Facts().lost());
-        facts.paused = true;
-        facts.pass(Duration.ofSeconds(1));
-        facts.decide();
-        return facts;
+    private static FailoverScenario blocked() {
+        FailoverScenario failoverScenario = suspected(new FailoverScenario().failPrimary());
+        failoverScenario.paused = true;
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.decide();
+        return failoverScenario;
     }
 
-    /** Its own agent vouches for a primary that the observers hold UNHEALTHY. */
-    private static Facts serving() {
-        Facts facts = suspected(new Facts());
-        facts.verdict = HealthStatus.UNHEALTHY;
-        facts.pass(Duration.ofSeconds(1));
-        facts.decide();
-        return facts;
+    /** The agent reports the primary as serving while the observers report it as UNHEALTHY. */
+    private static FailoverScenario serving() {
+        FailoverScenario failoverScenario = suspected(new FailoverScenario());
+        failoverScenario.verdict = HealthStatus.UNHEALTHY;
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        failoverScenario.decide();
+        return failoverScenario;
     }
 
-    private static void assertBlocked(Facts facts, Refusal.Code code) {
-        FailoverDecision doubting = facts.decide();
-        assertThat(doubting.record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
-        assertThat(code(doubting.inaction())).contains(code);
-        facts.pass(Duration.ofSeconds(1));
-        FailoverDecision decision = facts.decide();
+    private static void assertBlocked(FailoverScenario failoverScenario, Rejection.Code code) {
+        FailoverDecision suspected = failoverScenario.decide();
+        assertThat(suspected.record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
+        assertThat(code(suspected.blockedReason())).contains(code);
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        FailoverDecision decision = failoverScenario.decide();
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.BLOCKED);
-        assertThat(code(decision.inaction())).contains(code);
-        assertThat(decision.orders())
-                .noneMatch(order -> order instanceof Order.Detach || order instanceof Order.Promote);
+        assertThat(code(decision.blockedReason())).contains(code);
+        assertThat(decision.commands())
+                .noneMatch(nodeCommand ->
+                        nodeCommand instanceof NodeCommand.Detach || nodeCommand instanceof NodeCommand.Promote);
     }
 
-    private static Optional<Refusal.Code> code(Optional<Refusal> refusal) {
-        return refusal.map(Refusal::code);
+    private static Optional<Rejection.Code> code(Optional<Rejection> rejection) {
+        return rejection.map(Rejection::code);
     }
 }

@@ -1,15 +1,15 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.AgentReport.Sender;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SlotName;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,25 +18,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Standbys come and go. */
+/** Tests adding and removing standbys. */
 class MembershipTest {
 
     private static final NodeId D = new NodeId("d");
-    private static final Synchronous ALL = new Synchronous(1, Set.of(B, C, D));
-    private static final Synchronous WITHOUT_C = new Synchronous(1, Set.of(B));
+    private static final SyncQuorum ALL = new SyncQuorum(1, Set.of(B, C, D));
+    private static final SyncQuorum WITHOUT_C = new SyncQuorum(1, Set.of(B));
 
-    private final Facts facts = new Facts();
+    private final FailoverScenario failoverScenario = new FailoverScenario();
 
-    /** The primary says that it has slots for these, and that they have flushed everything. */
-    private void primaryWith(Synchronous inForce, NodeId... standbys) {
+    /** Reports a primary that has slots for these standbys, all of which are caught up. */
+    private void reportPrimaryWith(SyncQuorum effective, NodeId... standbys) {
         Map<NodeId, Lsn> flushed = new HashMap<>();
         for (NodeId standby : standbys) {
             flushed.put(standby, new Lsn(100));
         }
-        facts.primary(A, 1, 100, new Sender(inForce, Lsn.ZERO, flushed));
-        facts.keptUp(
+        failoverScenario.reportPrimary(A, 1, 100, new Sender(effective, Lsn.ZERO, flushed));
+        failoverScenario.reportMaintenance(
                 A,
-                new AgentReport.Upkeep(
+                new AgentReport.MaintenanceState(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
@@ -44,71 +44,79 @@ class MembershipTest {
     }
 
     @Test
-    void aNewStandbyIsClonedAndClaimedOnlyOnceItHasEverything() {
-        facts.members.add(Facts.member(D));
-        facts.stopped(D, AgentReport.Role.STANDBY, AgentReport.Postgres.ABSENT, false, 0, 0);
-        FailoverDecision declared = facts.decide();
-        assertThat(declared.orders())
-                .contains(new Order.Follow(D, declared.record().number(), A));
-        assertThat(declared.record().reign().wanted().standbys()).doesNotContain(D);
+    void newStandbyJoinsQuorumOnlyAfterCatchingUp() {
+        failoverScenario.members.add(FailoverScenario.member(D));
+        failoverScenario.reportStopped(D, AgentReport.Role.STANDBY, AgentReport.Postgres.ABSENT, false, 0, 0);
+        FailoverDecision declared = failoverScenario.decide();
+        assertThat(declared.commands())
+                .contains(new NodeCommand.Follow(D, declared.record().fencingToken(), A));
+        assertThat(declared.record().primaryState().desired().standbys()).doesNotContain(D);
 
-        facts.following(D, A, 1, 100);
-        primaryWith(Facts.ANY_1, B, C, D);
-        FailoverDecision streams = facts.decide();
-        // Weaker than what was claimed, so that the claim goes first, and PostgreSQL is told after it is stored.
-        assertThat(streams.record().reign().claimed()).isEqualTo(ALL);
-        assertThat(streams.orders())
-                .contains(new Order.Synchronise(A, streams.record().number(), ALL));
+        failoverScenario.reportFollowing(D, A, 1, 100);
+        reportPrimaryWith(FailoverScenario.ANY_1, B, C, D);
+        FailoverDecision streams = failoverScenario.decide();
+        // The new quorum is weaker, so the guarantee is stored before PostgreSQL is reconfigured.
+        assertThat(streams.record().primaryState().guaranteed()).isEqualTo(ALL);
+        assertThat(streams.commands())
+                .contains(new NodeCommand.Synchronize(A, streams.record().fencingToken(), ALL));
     }
 
     @Test
-    void aStandbyThatIsNotThereYetIsNotClaimedToHaveAnEmptyLog() {
-        facts.record = PrimaryRecord.initial(A, 1, Facts.ANY_1, facts.now);
-        primaryWith(Facts.ANY_1);
-        assertThat(facts.decide().record().reign().claimed().claimsNothing()).isTrue();
+    void doesNotGuaranteeQuorumBeforeStandbyConnects() {
+        failoverScenario.record = PrimaryRecord.initial(A, 1, FailoverScenario.ANY_1, failoverScenario.now);
+        reportPrimaryWith(FailoverScenario.ANY_1);
+        assertThat(failoverScenario
+                        .decide()
+                        .record()
+                        .primaryState()
+                        .guaranteed()
+                        .guaranteesNothing())
+                .isTrue();
 
-        primaryWith(Facts.ANY_1, B);
-        assertThat(facts.decide().record().reign().claimed()).isEqualTo(Facts.ANY_1);
+        reportPrimaryWith(FailoverScenario.ANY_1, B);
+        assertThat(failoverScenario.decide().record().primaryState().guaranteed())
+                .isEqualTo(FailoverScenario.ANY_1);
     }
 
     @Test
-    void aRemovedStandbyLosesItsSlotOnlyOnceNoWriteWaitsForIt() {
-        facts.members.removeIf(member -> member.id().equals(C));
-        primaryWith(Facts.ANY_1, B, C);
+    void dropsSlotOnlyAfterRemovedStandbyLeavesQuorum() {
+        failoverScenario.members.removeIf(member -> member.id().equals(C));
+        reportPrimaryWith(FailoverScenario.ANY_1, B, C);
 
-        FailoverDecision removed = facts.decide();
-        assertThat(removed.record().reign().wanted()).isEqualTo(WITHOUT_C);
-        assertThat(removed.record().reign().claimed()).isEqualTo(Facts.ANY_1);
-        assertThat(removed.orders())
-                .contains(new Order.Synchronise(A, removed.record().number(), WITHOUT_C));
-        assertThat(removed.orders()).noneMatch(order -> order instanceof Order.DropSlots);
+        FailoverDecision removed = failoverScenario.decide();
+        assertThat(removed.record().primaryState().desired()).isEqualTo(WITHOUT_C);
+        assertThat(removed.record().primaryState().guaranteed()).isEqualTo(FailoverScenario.ANY_1);
+        assertThat(removed.commands())
+                .contains(new NodeCommand.Synchronize(A, removed.record().fencingToken(), WITHOUT_C));
+        assertThat(removed.commands()).noneMatch(nodeCommand -> nodeCommand instanceof NodeCommand.DropSlots);
 
-        primaryWith(WITHOUT_C, B, C);
-        FailoverDecision narrowed = facts.decide();
-        assertThat(narrowed.record().reign().claimed()).isEqualTo(WITHOUT_C);
-        assertThat(narrowed.orders())
-                .contains(new Order.DropSlots(A, narrowed.record().number(), Set.of("holdfast_c")));
+        reportPrimaryWith(WITHOUT_C, B, C);
+        FailoverDecision narrowed = failoverScenario.decide();
+        assertThat(narrowed.record().primaryState().guaranteed()).isEqualTo(WITHOUT_C);
+        assertThat(narrowed.commands())
+                .contains(new NodeCommand.DropSlots(A, narrowed.record().fencingToken(), Set.of("holdfast_c")));
 
-        primaryWith(WITHOUT_C, B);
-        assertThat(facts.decide().orders()).noneMatch(order -> order instanceof Order.DropSlots);
+        reportPrimaryWith(WITHOUT_C, B);
+        assertThat(failoverScenario.decide().commands())
+                .noneMatch(nodeCommand -> nodeCommand instanceof NodeCommand.DropSlots);
     }
 
     @Test
-    void theLastStandbyThatAcknowledgesStaysAlthoughItIsNotDeclaredAnyMore() {
-        facts.members.removeIf(member -> member.id().equals(C));
-        facts.unreachable(B);
-        primaryWith(Facts.ANY_1, C);
+    void keepsLastConnectedStandbyInQuorumAfterRemoval() {
+        failoverScenario.members.removeIf(member -> member.id().equals(C));
+        failoverScenario.markUnreachable(B);
+        reportPrimaryWith(FailoverScenario.ANY_1, C);
 
-        FailoverDecision decision = facts.decide();
+        FailoverDecision decision = failoverScenario.decide();
 
-        assertThat(decision.record().reign().wanted()).isEqualTo(Facts.ANY_1);
-        assertThat(decision.orders()).noneMatch(order -> order instanceof Order.DropSlots);
+        assertThat(decision.record().primaryState().desired()).isEqualTo(FailoverScenario.ANY_1);
+        assertThat(decision.commands()).noneMatch(nodeCommand -> nodeCommand instanceof NodeCommand.DropSlots);
     }
 
     @Test
-    void noSlotIsDroppedWhileRolesChange() {
-        Facts failing = Facts.promoting();
+    void dropsNoSlotDuringFailover() {
+        FailoverScenario failing = FailoverScenario.promoting();
         failing.members.removeIf(member -> member.id().equals(C));
-        assertThat(failing.decide().orders()).noneMatch(order -> order instanceof Order.DropSlots);
+        assertThat(failing.decide().commands()).noneMatch(nodeCommand -> nodeCommand instanceof NodeCommand.DropSlots);
     }
 }

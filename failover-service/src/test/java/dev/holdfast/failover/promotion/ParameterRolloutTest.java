@@ -1,17 +1,17 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
 import dev.holdfast.model.replication.NodeParameters;
 import dev.holdfast.model.replication.ServerParameters;
-import dev.holdfast.model.replication.Servicing;
-import dev.holdfast.model.replication.Servicing.Rollout.Stage;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,29 +24,29 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How declared parameters come to servers, which are played here: they take up what they are told, and restart at once. */
+/** Tests the parameter rollout with fake servers that apply commands and restart immediately. */
 class ParameterRolloutTest {
 
-    private static final int MOST_STEPS = 60;
+    private static final int MAX_STEPS = 60;
 
-    private static final Set<String> NEED_A_RESTART = Set.of("max_connections", "shared_buffers");
+    private static final Set<String> REQUIRE_RESTART = Set.of("max_connections", "shared_buffers");
 
-    /** A server's configuration, and what of it is in force. */
-    private static final class Server {
+    /** A server's configured and effective parameters. */
+    private static final class FakeServer {
         private Map<String, String> written = Map.of();
-        private Map<String, String> inForce = Map.of();
-        private Optional<NodeParameters.Refused> refused = Optional.empty();
-        private Optional<String> restartedFor = Optional.empty();
-        private boolean restartsInVain;
+        private Map<String, String> inEffect = Map.of();
+        private Optional<NodeParameters.RejectedParameters> rejected = Optional.empty();
+        private Optional<String> lastRestartId = Optional.empty();
+        private boolean restartHasNoEffect;
 
         long maxConnections() {
-            return Long.parseLong(inForce.getOrDefault("max_connections", "100"));
+            return Long.parseLong(inEffect.getOrDefault("max_connections", "100"));
         }
 
         List<String> pending() {
-            return NEED_A_RESTART.stream()
-                    .filter(name -> !Objects.equals(written.get(name), inForce.get(name)))
-                    .filter(name -> !effective(written, name).equals(effective(inForce, name)))
+            return REQUIRE_RESTART.stream()
+                    .filter(name -> !Objects.equals(written.get(name), inEffect.get(name)))
+                    .filter(name -> !effective(written, name).equals(effective(inEffect, name)))
                     .sorted()
                     .toList();
         }
@@ -56,32 +56,32 @@ class ParameterRolloutTest {
         }
     }
 
-    private final Facts facts = new Facts();
-    private final Map<NodeId, Server> servers =
-            new HashMap<>(Map.of(A, new Server(), B, new Server(), C, new Server()));
-    private final List<String> story = new ArrayList<>();
+    private final FailoverScenario failoverScenario = new FailoverScenario();
+    private final Map<NodeId, FakeServer> servers =
+            new HashMap<>(Map.of(A, new FakeServer(), B, new FakeServer(), C, new FakeServer()));
+    private final List<String> history = new ArrayList<>();
     private Map<String, String> declared = Map.of();
-    private String wrong = "";
+    private String invalidParameter = "";
 
     @BeforeEach
-    void everybodyReports() {
+    void reportInitialState() {
         report();
     }
 
-    private Server server(NodeId node) {
+    private FakeServer server(NodeId node) {
         return Objects.requireNonNull(servers.get(node));
     }
 
     private void report() {
-        Synchronous told = facts.record.reign().wanted();
-        List.of(B, C).forEach(node -> facts.following(node, A, 1, 100));
-        // Both standbys have flushed whatever is asked for, so that settings grow again.
-        facts.primary(
+        SyncQuorum desired = failoverScenario.record.primaryState().desired();
+        List.of(B, C).forEach(node -> failoverScenario.reportFollowing(node, A, 1, 100));
+        // Both standbys are always caught up, so the quorum can be restored.
+        failoverScenario.reportPrimary(
                 A,
                 1,
                 100,
                 new AgentReport.Sender(
-                        told,
+                        desired,
                         Lsn.ZERO,
                         Map.of(
                                 B, new Lsn(100),
@@ -89,197 +89,218 @@ class ParameterRolloutTest {
         servers.forEach((node, server) -> {
             NodeParameters parameters = new NodeParameters(
                     ServerParameters.digest(server.written),
-                    server.refused,
+                    server.rejected,
                     server.pending(),
                     Map.of("max_connections", server.maxConnections()));
-            facts.keptUp(
+            failoverScenario.reportMaintenance(
                     node,
-                    new AgentReport.Upkeep(Optional.empty(), server.restartedFor, Optional.of(parameters), Set.of()));
+                    new AgentReport.MaintenanceState(
+                            Optional.empty(), server.lastRestartId, Optional.of(parameters), Set.of()));
         });
     }
 
     private FailoverDecision decide() {
-        facts.parameters = declared;
-        return facts.decide();
+        failoverScenario.parameters = declared;
+        return failoverScenario.decide();
     }
 
-    private void obey(Order order) {
-        Server server = server(order.node());
-        if (order instanceof Order.Configure configure) {
-            if (configure.parameters().containsKey(wrong)) {
-                server.refused = Optional.of(new NodeParameters.Refused(
-                        ServerParameters.digest(configure.parameters()), wrong + " is wrong"));
-                story.add(order.node() + " refuses");
+    private void execute(NodeCommand nodeCommand) {
+        FakeServer server = server(nodeCommand.node());
+        if (nodeCommand instanceof NodeCommand.Configure configure) {
+            if (configure.parameters().containsKey(invalidParameter)) {
+                server.rejected = Optional.of(new NodeParameters.RejectedParameters(
+                        ServerParameters.digest(configure.parameters()), invalidParameter + " is invalid"));
+                history.add(nodeCommand.node() + " rejects");
                 return;
             }
             server.written = configure.parameters();
-            server.refused = Optional.empty();
+            server.rejected = Optional.empty();
             Map<String, String> next = new HashMap<>(configure.parameters());
-            NEED_A_RESTART.forEach(name -> {
+            REQUIRE_RESTART.forEach(name -> {
                 next.remove(name);
-                Optional.ofNullable(server.inForce.get(name)).ifPresent(value -> next.put(name, value));
+                Optional.ofNullable(server.inEffect.get(name)).ifPresent(value -> next.put(name, value));
             });
-            server.inForce = next;
-            story.add(order.node() + " has " + configure.parameters().getOrDefault("max_connections", "none"));
-        } else if (order instanceof Order.Restart restart && !server.restartedFor.equals(Optional.of(restart.id()))) {
-            server.restartedFor = Optional.of(restart.id());
-            restart(order.node());
+            server.inEffect = next;
+            history.add(nodeCommand.node() + " has " + configure.parameters().getOrDefault("max_connections", "none"));
+        } else if (nodeCommand instanceof NodeCommand.Restart restart
+                && !server.lastRestartId.equals(Optional.of(restart.id()))) {
+            server.lastRestartId = Optional.of(restart.id());
+            restart(nodeCommand.node());
         }
     }
 
     private void restart(NodeId node) {
-        if (!server(node).restartsInVain) {
-            server(node).inForce = server(node).written;
+        if (!server(node).restartHasNoEffect) {
+            server(node).inEffect = server(node).written;
         }
-        story.add(node + " restarts");
+        history.add(node + " restarts");
         assertThat(List.of(server(B).maxConnections(), server(C).maxConnections()))
-                .as("a standby that has less than its primary can't apply the log")
+                .as("a standby with a lower limit than its primary cannot replay WAL")
                 .allMatch(value -> value >= server(A).maxConnections());
     }
 
-    private List<EventType> settle() {
+    private List<EventType> runToCompletion() {
         List<EventType> types = new ArrayList<>();
-        for (int step = 0; step < MOST_STEPS; step++) {
+        for (int step = 0; step < MAX_STEPS; step++) {
             report();
             FailoverDecision decision = decide();
             decision.events().forEach(event -> types.add(event.type()));
-            decision.orders().forEach(this::obey);
-            facts.pass(Duration.ofMillis(250));
+            decision.commands().forEach(this::execute);
+            failoverScenario.advanceClock(Duration.ofMillis(250));
         }
         return types;
     }
 
     private Stage stage() {
-        return facts.record.servicing().rollout().map(Servicing.Rollout::stage).orElseThrow();
+        return failoverScenario
+                .record
+                .maintenanceTasks()
+                .rollout()
+                .map(MaintenanceTasks.Rollout::stage)
+                .orElseThrow();
     }
 
     @Test
-    void withoutADeclarationNothingIsTouched() {
-        assertThat(settle()).isEmpty();
-        assertThat(story).isEmpty();
+    void changesNothingWithoutDeclaredParameters() {
+        assertThat(runToCompletion()).isEmpty();
+        assertThat(history).isEmpty();
     }
 
     @Test
-    void standbysGetThemFirstOneAtATimeAndThePrimaryLast() {
+    void configuresStandbysOneAtATimeAndPrimaryLast() {
         declared = Map.of("work_mem", "8MB");
 
-        List<EventType> types = settle();
+        List<EventType> types = runToCompletion();
 
-        assertThat(story).containsExactly("b has none", "c has none", "a has none");
+        assertThat(history).containsExactly("b has none", "c has none", "a has none");
         assertThat(types).containsExactly(EventType.PARAMETERS_ROLLOUT_STARTED, EventType.PARAMETERS_ROLLED_OUT);
         assertThat(stage()).isEqualTo(Stage.DONE);
-        assertThat(decide().changes()).isFalse();
+        assertThat(decide().hasChanges()).isFalse();
     }
 
     @Test
-    void moreOfACeilingComesToThePrimaryWhenEveryStandbyHasRestartedWithIt() {
+    void raisesLimitOnPrimaryAfterAllStandbysRestart() {
         declared = Map.of("max_connections", "200");
 
-        settle();
+        runToCompletion();
 
-        assertThat(story).containsExactly("b has 200", "b restarts", "c has 200", "c restarts", "a has 200");
+        assertThat(history).containsExactly("b has 200", "b restarts", "c has 200", "c restarts", "a has 200");
         assertThat(stage()).as("the primary is restarted by an operator").isEqualTo(Stage.RUNNING);
 
         restart(A);
-        settle();
+        runToCompletion();
         assertThat(stage()).isEqualTo(Stage.DONE);
         assertThat(server(A).maxConnections()).isEqualTo(200);
     }
 
     @Test
-    void lessOfACeilingComesToStandbysWhenThePrimaryHasRestartedWithIt() {
+    void lowersLimitOnStandbysAfterPrimaryRestarts() {
         declared = Map.of("max_connections", "200");
-        settle();
+        runToCompletion();
         restart(A);
-        settle();
-        story.clear();
+        runToCompletion();
+        history.clear();
 
         declared = Map.of("max_connections", "50");
-        settle();
-        assertThat(story).containsExactly("a has 50");
+        runToCompletion();
+        assertThat(history).containsExactly("a has 50");
         restart(A);
-        settle();
+        runToCompletion();
 
-        assertThat(story).containsExactly("a has 50", "a restarts", "b has 50", "b restarts", "c has 50", "c restarts");
+        assertThat(history)
+                .containsExactly("a has 50", "a restarts", "b has 50", "b restarts", "c has 50", "c restarts");
         assertThat(stage()).isEqualTo(Stage.DONE);
     }
 
     @Test
-    void aCeilingThatIsNoLongerDeclaredStaysOnStandbysUntilThePrimaryRunsWithoutIt() {
+    void keepsRemovedLimitOnStandbysUntilPrimaryRestarts() {
         declared = Map.of("max_connections", "200");
-        settle();
+        runToCompletion();
         restart(A);
-        settle();
+        runToCompletion();
 
         declared = Map.of();
-        settle();
+        runToCompletion();
         restart(A);
-        settle();
+        runToCompletion();
 
         assertThat(servers.values()).allMatch(server -> server.maxConnections() == 100);
         assertThat(stage()).isEqualTo(Stage.DONE);
     }
 
     @Test
-    void whatAStandbyCannotBeRunWithNeverComesToThePrimary() {
+    void neverAppliesRejectedParametersToPrimary() {
         declared = Map.of("wrok_mem", "8MB");
-        wrong = "wrok_mem";
+        invalidParameter = "wrok_mem";
 
-        List<EventType> types = settle();
+        List<EventType> types = runToCompletion();
 
-        assertThat(story).containsExactly("b refuses");
-        assertThat(types).containsExactly(EventType.PARAMETERS_ROLLOUT_STARTED, EventType.PARAMETERS_REFUSED);
+        assertThat(history).containsExactly("b rejects");
+        assertThat(types).containsExactly(EventType.PARAMETERS_ROLLOUT_STARTED, EventType.PARAMETERS_REJECTED);
         assertThat(stage()).isEqualTo(Stage.STOPPED);
-        assertThat(facts.record.servicing().rollout().orElseThrow().detail()).contains("b can't be run", "wrok_mem");
+        assertThat(failoverScenario
+                        .record
+                        .maintenanceTasks()
+                        .rollout()
+                        .orElseThrow()
+                        .detail())
+                .contains("b rejected the parameters", "wrok_mem");
 
         declared = Map.of("work_mem", "8MB");
-        settle();
+        runToCompletion();
         assertThat(stage()).isEqualTo(Stage.DONE);
         assertThat(server(A).written).isEqualTo(declared);
     }
 
     @Test
-    void aRestartThatAFailoverPutAnEndToIsOrderedAgain() {
+    void retriesRestartAbortedByFailover() {
         declared = Map.of("max_connections", "200");
-        Optional<Servicing.Restart> ordered = Optional.empty();
-        while (ordered.isEmpty()) {
+        Optional<MaintenanceTasks.Restart> requested = Optional.empty();
+        while (requested.isEmpty()) {
             report();
-            decide().orders().stream()
-                    .filter(order -> order instanceof Order.Configure)
-                    .forEach(this::obey);
-            ordered = facts.record.servicing().orderedRestart(B);
+            decide().commands().stream()
+                    .filter(nodeCommand -> nodeCommand instanceof NodeCommand.Configure)
+                    .forEach(this::execute);
+            requested = failoverScenario.record.maintenanceTasks().pendingRestart(B);
         }
-        Servicing.Restart givenUp = ordered.get().ended(Servicing.Restart.State.GIVEN_UP, "a failover began");
-        facts.record = facts.record.with(facts.record.servicing().withRestart(B, givenUp));
+        MaintenanceTasks.Restart aborted =
+                requested.get().ended(MaintenanceTasks.Restart.State.ABORTED, "a failover began");
+        failoverScenario.record = failoverScenario.record.with(
+                failoverScenario.record.maintenanceTasks().withRestart(B, aborted));
 
-        settle();
+        runToCompletion();
 
-        assertThat(story).contains("b restarts", "c restarts", "a has 200");
+        assertThat(history).contains("b restarts", "c restarts", "a has 200");
     }
 
     @Test
-    void aRestartThatBringsNothingIntoForceStopsIt() {
+    void stopsIfRestartHasNoEffect() {
         declared = Map.of("max_connections", "200");
-        server(B).restartsInVain = true;
+        server(B).restartHasNoEffect = true;
 
-        assertThat(settle()).contains(EventType.PARAMETERS_REFUSED);
+        assertThat(runToCompletion()).contains(EventType.PARAMETERS_REJECTED);
 
         assertThat(stage()).isEqualTo(Stage.STOPPED);
-        assertThat(facts.record.servicing().rollout().orElseThrow().detail())
-                .contains("the restart of b did not bring into force", "max_connections");
-        assertThat(story).containsOnlyOnce("b restarts");
+        assertThat(failoverScenario
+                        .record
+                        .maintenanceTasks()
+                        .rollout()
+                        .orElseThrow()
+                        .detail())
+                .contains("did not take effect after the restart of b", "max_connections");
+        assertThat(history).containsOnlyOnce("b restarts");
     }
 
     @Test
-    void thePrimaryWaitsWhileNoStandbyAnswers() {
+    void skipsPrimaryWhileNoStandbyIsReachable() {
         declared = Map.of("work_mem", "8MB");
         servers.remove(B);
         servers.remove(C);
-        for (int step = 0; step < MOST_STEPS; step++) {
+        for (int step = 0; step < MAX_STEPS; step++) {
             report();
-            facts.unreachable(B);
-            facts.unreachable(C);
-            decide().orders().forEach(this::obey);
+            failoverScenario.markUnreachable(B);
+            failoverScenario.markUnreachable(C);
+            decide().commands().forEach(this::execute);
         }
         assertThat(server(A).written).isEmpty();
     }

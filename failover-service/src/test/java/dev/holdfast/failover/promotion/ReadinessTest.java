@@ -1,9 +1,9 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.ANY_1;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.FailoverReadiness.Condition;
@@ -11,10 +11,10 @@ import dev.holdfast.failover.promotion.FailoverReadiness.ConditionType;
 import dev.holdfast.failover.promotion.FailoverReadiness.DataLoss;
 import dev.holdfast.failover.promotion.FailoverReadiness.Status;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.replication.DataLossExposure;
 import dev.holdfast.model.replication.Drift;
-import dev.holdfast.model.replication.Exposure;
 import dev.holdfast.model.replication.NodeConditions;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +23,18 @@ import org.junit.jupiter.api.Test;
 
 class ReadinessTest {
 
-    private final Facts facts = new Facts();
+    private final FailoverScenario failoverScenario = new FailoverScenario();
 
     private List<ConditionType> types() {
-        return facts.readiness().conditions().stream().map(Condition::type).toList();
+        return failoverScenario.readiness().conditions().stream()
+                .map(Condition::type)
+                .toList();
     }
 
     @Test
     void healthyClusterIsReady() {
-        facts.tag(C, 10, false);
-        assertThat(facts.readiness())
+        failoverScenario.setTraits(C, 10, false);
+        assertThat(failoverScenario.readiness())
                 .isEqualTo(new FailoverReadiness(
                         Status.READY,
                         DataLoss.NONE,
@@ -43,12 +45,14 @@ class ReadinessTest {
 
     @Test
     void listsEveryObstacle() {
-        facts.paused = true;
-        facts.verdict = HealthStatus.UNKNOWN;
-        facts.record =
-                facts.record.withFailovers(List.of(facts.now, facts.now)).withNotBefore(facts.now.plusSeconds(1));
-        facts.unreachable(C);
-        assertThat(facts.readiness().status()).isEqualTo(Status.NOT_READY);
+        failoverScenario.paused = true;
+        failoverScenario.verdict = HealthStatus.UNKNOWN;
+        failoverScenario.record = failoverScenario
+                .record
+                .withFailovers(List.of(failoverScenario.now, failoverScenario.now))
+                .withNotBefore(failoverScenario.now.plusSeconds(1));
+        failoverScenario.markUnreachable(C);
+        assertThat(failoverScenario.readiness().status()).isEqualTo(Status.NOT_READY);
         assertThat(types())
                 .containsExactly(
                         ConditionType.PAUSED,
@@ -61,17 +65,17 @@ class ReadinessTest {
 
     @Test
     void isNotReadyWithoutCandidateOrDuringFailover() {
-        facts.tag(B, 0, true);
-        facts.tag(C, 0, true);
+        failoverScenario.setTraits(B, 0, true);
+        failoverScenario.setTraits(C, 0, true);
         assertThat(types()).containsExactly(ConditionType.NO_CANDIDATE);
-        assertThat(Facts.promoting().readiness().conditions())
+        assertThat(FailoverScenario.promoting().readiness().conditions())
                 .extracting(Condition::type)
                 .contains(ConditionType.FAILOVER_IN_PROGRESS);
     }
 
     @Test
     void delayedStandbyLeavesQuorumAndCannotConfirmCommitsAfterFailover() {
-        facts.with(
+        failoverScenario.withNodeConditions(
                 new NodeConditions(
                         Optional.empty(),
                         Duration.ofHours(1),
@@ -79,34 +83,34 @@ class ReadinessTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty()),
-                () -> facts.following(C, A, 1, 100));
-        facts.decide();
-        Synchronous onlyB = new Synchronous(1, Set.of(B));
-        assertThat(facts.record.reign().wanted()).isEqualTo(onlyB);
-        facts.primary(A, 1, 100, onlyB);
-        facts.decide();
-        assertThat(facts.readiness().status()).isEqualTo(Status.NOT_READY);
+                () -> failoverScenario.reportFollowing(C, A, 1, 100));
+        failoverScenario.decide();
+        SyncQuorum onlyB = new SyncQuorum(1, Set.of(B));
+        assertThat(failoverScenario.record.primaryState().desired()).isEqualTo(onlyB);
+        failoverScenario.reportPrimary(A, 1, 100, onlyB);
+        failoverScenario.decide();
+        assertThat(failoverScenario.readiness().status()).isEqualTo(Status.NOT_READY);
         assertThat(types()).containsExactly(ConditionType.NO_STANDBY_AFTER_FAILOVER, ConditionType.STANDBY_DELAYED);
     }
 
     @Test
     void dataLossIsUnknownDuringDrift() {
-        facts.exposure = new Exposure(
+        failoverScenario.exposure = new DataLossExposure(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                List.of(new Drift(facts.now, "weak", true, true)),
+                List.of(new Drift(failoverScenario.now, "weak", true, true)),
                 NodeConditions.NONE);
-        facts.primary(A, 1, 100, ANY_1);
-        facts.decide();
-        assertThat(facts.readiness())
+        failoverScenario.reportPrimary(A, 1, 100, ANY_1);
+        failoverScenario.decide();
+        assertThat(failoverScenario.readiness())
                 .extracting(FailoverReadiness::status, FailoverReadiness::dataLoss)
                 .containsExactly(Status.AT_RISK, DataLoss.UNKNOWN);
     }
 
     @Test
     void namesTheErrorOfFailingCommands() {
-        facts.with(
+        failoverScenario.withNodeConditions(
                 new NodeConditions(
                         Optional.empty(),
                         Duration.ZERO,
@@ -114,10 +118,10 @@ class ReadinessTest {
                         Optional.of("disk full"),
                         Optional.empty(),
                         Optional.empty()),
-                () -> facts.orphaned(C, 1, 100));
-        facts.record = facts.record.withNotBefore(facts.now.plusSeconds(1));
+                () -> failoverScenario.reportDisconnected(C, 1, 100));
+        failoverScenario.record = failoverScenario.record.withNotBefore(failoverScenario.now.plusSeconds(1));
         assertThat(types()).containsExactly(ConditionType.BACKOFF, ConditionType.REJOIN_FAILING);
-        assertThat(facts.readiness().conditions())
+        assertThat(failoverScenario.readiness().conditions())
                 .allMatch(condition -> condition.reason().endsWith("disk full"));
     }
 
@@ -130,10 +134,10 @@ class ReadinessTest {
                 Optional.empty(),
                 Optional.of("has a typo"),
                 Optional.empty());
-        facts.with(broken, () -> facts.primary(A, 1, 100, ANY_1));
-        assertThat(facts.readiness().status()).isEqualTo(Status.AT_RISK);
-        facts.with(broken, () -> facts.following(B, A, 1, 100));
-        assertThat(facts.readiness().status()).isEqualTo(Status.NOT_READY);
+        failoverScenario.withNodeConditions(broken, () -> failoverScenario.reportPrimary(A, 1, 100, ANY_1));
+        assertThat(failoverScenario.readiness().status()).isEqualTo(Status.AT_RISK);
+        failoverScenario.withNodeConditions(broken, () -> failoverScenario.reportFollowing(B, A, 1, 100));
+        assertThat(failoverScenario.readiness().status()).isEqualTo(Status.NOT_READY);
         assertThat(types()).containsExactly(ConditionType.STANDBY_MISCONFIGURED, ConditionType.PRIMARY_MISCONFIGURED);
     }
 
@@ -141,15 +145,15 @@ class ReadinessTest {
     void warnsOfLogicalSlotsThatCandidateLacks() {
         NodeConditions slot = new NodeConditions(
                 Optional.empty(), Duration.ZERO, List.of("cdc"), Optional.empty(), Optional.empty(), Optional.empty());
-        facts.with(slot, () -> {
-            facts.primary(A, 1, 100, ANY_1);
-            facts.following(B, A, 1, 100);
+        failoverScenario.withNodeConditions(slot, () -> {
+            failoverScenario.reportPrimary(A, 1, 100, ANY_1);
+            failoverScenario.reportFollowing(B, A, 1, 100);
         });
         assertThat(types()).containsExactly(ConditionType.LOGICAL_SLOTS_LOST);
-        facts.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.of(B), ""));
-        assertThat(new FailoverDecider().warnings(facts.snapshot())).isEmpty();
-        facts.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.of(C), ""));
-        assertThat(new FailoverDecider().warnings(facts.snapshot()))
+        failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.of(B), ""));
+        assertThat(new FailoverDecider().warnings(failoverScenario.snapshot())).isEmpty();
+        failoverScenario.request = Optional.of(new OperatorRequest.Switchover(1, "alice", Optional.of(C), ""));
+        assertThat(new FailoverDecider().warnings(failoverScenario.snapshot()))
                 .singleElement()
                 .asString()
                 .endsWith(": cdc");

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.AgentReport.Postgres;
@@ -15,65 +15,65 @@ import org.junit.jupiter.api.Test;
 
 class RollbackCheckTest {
 
-    private final Facts facts = new Facts();
+    private final FailoverScenario failoverScenario = new FailoverScenario();
 
     @BeforeEach
     void crashEveryNode() {
-        facts.policy = Facts.policy(Durability.QUORUM, OnCrash.RESTART);
-        facts.stopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
-        facts.unreachable(B);
-        facts.unreachable(C);
+        failoverScenario.policy = FailoverScenario.policy(Durability.QUORUM, OnCrash.RESTART);
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
+        failoverScenario.markUnreachable(B);
+        failoverScenario.markUnreachable(C);
     }
 
-    private List<Order> resumeOrders() {
-        return facts.decide().orders().stream()
-                .filter(Order.Resume.class::isInstance)
+    private List<NodeCommand> resumeCommands() {
+        return failoverScenario.decide().commands().stream()
+                .filter(NodeCommand.Resume.class::isInstance)
                 .toList();
     }
 
     @Test
     void startsThePrimaryOnlyAfterAStandbyHasReportedItsPosition() {
-        assertThat(resumeOrders()).isEmpty();
-        facts.stopped(B, Role.STANDBY, Postgres.STARTING, false, 0, 0);
-        assertThat(resumeOrders()).isEmpty();
+        assertThat(resumeCommands()).isEmpty();
+        failoverScenario.reportStopped(B, Role.STANDBY, Postgres.STARTING, false, 0, 0);
+        assertThat(resumeCommands()).isEmpty();
 
-        facts.orphaned(B, 1, 150);
+        failoverScenario.reportDisconnected(B, 1, 150);
 
-        assertThat(resumeOrders()).containsExactly(facts.resume(150));
+        assertThat(resumeCommands()).containsExactly(failoverScenario.resumeCommand(150));
     }
 
     @Test
     void requiresTheHighestPositionOnThePrimarysTimeline() {
-        facts.orphaned(B, 1, 150);
-        facts.orphaned(C, 1, 170);
-        assertThat(resumeOrders()).containsExactly(facts.resume(170));
+        failoverScenario.reportDisconnected(B, 1, 150);
+        failoverScenario.reportDisconnected(C, 1, 170);
+        assertThat(resumeCommands()).containsExactly(failoverScenario.resumeCommand(170));
 
-        facts.orphaned(C, 2, 170);
-        assertThat(resumeOrders()).containsExactly(facts.resume(150));
+        failoverScenario.reportDisconnected(C, 2, 170);
+        assertThat(resumeCommands()).containsExactly(failoverScenario.resumeCommand(150));
     }
 
     @Test
     void doesNotWaitForStandbysThatHaveNoData() {
-        facts.stopped(B, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
-        assertThat(resumeOrders()).as("c may be ahead").isEmpty();
-        facts.stopped(C, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
+        failoverScenario.reportStopped(B, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
+        assertThat(resumeCommands()).as("c may be ahead").isEmpty();
+        failoverScenario.reportStopped(C, Role.STANDBY, Postgres.ABSENT, false, 0, 0);
 
-        assertThat(resumeOrders()).containsExactly(new Order.Resume(A, facts.record.number()));
+        assertThat(resumeCommands()).containsExactly(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }
 
     @Test
     void doesNotWaitForeverForAStandbyThatCannotStart() {
-        facts.uptime = facts.policy.timing().start();
-        facts.stopped(C, Role.STANDBY, Postgres.FENCED, false, 0, 0);
-        facts.stopped(B, Role.STANDBY, Postgres.STARTING, false, 0, 0);
+        failoverScenario.uptime = failoverScenario.policy.timing().start();
+        failoverScenario.reportStopped(C, Role.STANDBY, Postgres.FENCED, false, 0, 0);
+        failoverScenario.reportStopped(B, Role.STANDBY, Postgres.STARTING, false, 0, 0);
 
-        assertThat(resumeOrders()).containsExactly(new Order.Resume(A, facts.record.number()));
+        assertThat(resumeCommands()).containsExactly(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }
 
     @Test
     void doesNotWaitForStandbysThatWereRemovedFromTheCluster() {
-        facts.members.removeIf(member -> !member.id().equals(A));
+        failoverScenario.members.removeIf(member -> !member.id().equals(A));
 
-        assertThat(resumeOrders()).containsExactly(new Order.Resume(A, facts.record.number()));
+        assertThat(resumeCommands()).containsExactly(new NodeCommand.Resume(A, failoverScenario.record.fencingToken()));
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.ANY_1;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.AgentReport.Postgres;
@@ -13,8 +13,8 @@ import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,128 +22,130 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A primary that observers hold UNHEALTHY while its own agent vouches for it. */
+/** Tests a primary that the observers report as UNHEALTHY while its agent reports it as serving. */
 class ServingPrimaryTest {
 
-    private final Facts facts = new Facts();
+    private final FailoverScenario failoverScenario = new FailoverScenario();
 
     ServingPrimaryTest() {
-        facts.verdict = HealthStatus.UNHEALTHY;
+        failoverScenario.verdict = HealthStatus.UNHEALTHY;
     }
 
     @Test
-    void isNotReplacedAndThatIsToldOnce() {
-        block();
-        assertThat(facts.record.number().epoch()).isEqualTo(1);
-        assertThat(facts.record.blocked().map(Refusal::code)).contains(Refusal.Code.PRIMARY_SERVES);
+    void isNotReplacedAndBlockIsJournaledOnce() {
+        advanceToBlocked();
+        assertThat(failoverScenario.record.fencingToken().epoch()).isEqualTo(1);
+        assertThat(failoverScenario.record.blocked().map(Rejection::code))
+                .contains(Rejection.Code.PRIMARY_STILL_SERVING);
 
-        facts.pass(Duration.ofMinutes(5));
-        FailoverDecision later = facts.decide();
-        assertThat(later.changes()).isFalse();
-        assertThat(later.inaction().map(Refusal::code)).contains(Refusal.Code.PRIMARY_SERVES);
+        failoverScenario.advanceClock(Duration.ofMinutes(5));
+        FailoverDecision later = failoverScenario.decide();
+        assertThat(later.hasChanges()).isFalse();
+        assertThat(later.blockedReason().map(Rejection::code)).contains(Rejection.Code.PRIMARY_STILL_SERVING);
     }
 
     @Test
-    void isReplacedWhenItsAgentIsSilentFromTheStart() {
-        overdue(Duration.ofMillis(900));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    void isReplacedWhenAgentIsAlreadyOverdue() {
+        markReportOverdue(Duration.ofMillis(900));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void isReplacedOnlyAfterALongSilenceOnceItsAgentHasVouchedForIt() {
-        block();
-        facts.pass(Duration.ofMinutes(5));
-        overdue(Duration.ofSeconds(2));
-        assertThat(facts.decide().changes()).isFalse();
+    void getsLongerTimeoutOnceAgentReportedItServing() {
+        advanceToBlocked();
+        failoverScenario.advanceClock(Duration.ofMinutes(5));
+        markReportOverdue(Duration.ofSeconds(2));
+        assertThat(failoverScenario.decide().hasChanges()).isFalse();
 
-        overdue(Duration.ofMillis(2_001));
+        markReportOverdue(Duration.ofMillis(2_001));
 
-        FailoverDecision decision = facts.decide();
+        FailoverDecision decision = failoverScenario.decide();
 
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.FENCING);
-        // Its outage begins now, and not when the observers first lost sight of it.
+        // The outage starts now, not when the observers first failed to reach it.
         assertThat(types(decision)).containsExactly(EventType.PRIMARY_SUSPECTED, EventType.FAILOVER_STARTED);
     }
 
     @Test
-    void isTrustedAgainWithoutAnyOperationOnceTheObserversReachIt() {
-        block();
-        facts.verdict = HealthStatus.HEALTHY;
+    void returnsToSteadyOnceObserversReachIt() {
+        advanceToBlocked();
+        failoverScenario.verdict = HealthStatus.HEALTHY;
 
-        FailoverDecision decision = facts.decide();
+        FailoverDecision decision = failoverScenario.decide();
 
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.STEADY);
-        assertThat(types(decision)).containsExactly(EventType.PRIMARY_TRUSTED);
+        assertThat(types(decision)).containsExactly(EventType.PRIMARY_SUSPICION_CLEARED);
     }
 
     @Test
-    void isReplacedWhenTooFewStandbysReceiveFromIt() {
-        facts.primary(A, 1, 100, new Sender(ANY_1, Lsn.ZERO, Map.of()));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    void isReplacedWhenTooFewStandbysStreamFromIt() {
+        failoverScenario.reportPrimary(A, 1, 100, new Sender(ANY_1, Lsn.ZERO, Map.of()));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void isReplacedWhenItsServerHangsAndOnlyTheAgentAnswers() {
-        facts.stopped(A, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    void isReplacedWhenServerHangsButAgentResponds() {
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.STARTING, false, 0, 0);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void isVouchedForByItsStandbysWhileItsSettingsChange() {
-        facts.primary(A, 1, 100, ANY_1);
-        facts.changingSettings(A);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
+    void usesStandbyReportsWhileSettingsChange() {
+        failoverScenario.reportPrimary(A, 1, 100, ANY_1);
+        failoverScenario.reportChangingSettings(A);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
 
-        facts.detached(B, 1, 100);
-        facts.detached(C, 1, 100);
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+        failoverScenario.reportDetached(B, 1, 100);
+        failoverScenario.reportDetached(C, 1, 100);
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void ofAnAsyncClusterNeedsNoStandbysToBeVouchedFor() {
-        Facts async = AsyncDecisionsTest.leased();
+    void needsNoStandbysInAsyncDurability() {
+        FailoverScenario async = AsyncDecisionsTest.leased();
         async.verdict = HealthStatus.UNHEALTHY;
-        async.primary(A, 1, 100, Synchronous.NONE);
+        async.reportPrimary(A, 1, 100, SyncQuorum.NONE);
 
         FailoverDecision decision = async.decide();
 
-        assertThat(decision.inaction().map(Refusal::code)).contains(Refusal.Code.PRIMARY_SERVES);
+        assertThat(decision.blockedReason().map(Rejection::code)).contains(Rejection.Code.PRIMARY_STILL_SERVING);
     }
 
     @Test
-    void finishesTheOperationThatMadeItPrimary() {
-        Facts recovering = Facts.repointing();
+    void continuesFailoverThatPromotedIt() {
+        FailoverScenario recovering = FailoverScenario.repointing();
         recovering.verdict = HealthStatus.UNHEALTHY;
         assertThat(recovering.decide().record().phase()).isEqualTo(FailoverPhase.REPOINTING);
 
-        recovering.following(C, B, 2, 110);
+        recovering.reportFollowing(C, B, 2, 110);
         assertThat(recovering.decide().record().phase()).isEqualTo(FailoverPhase.VERIFYING);
     }
 
     @Test
-    void doesNotKeepAnOperatorFromReplacingIt() {
-        block();
-        facts.request =
-                Optional.of(new OperatorRequest.Failover(1, "alice", Optional.empty(), false, "no client gets in"));
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
+    void doesNotBlockManualFailover() {
+        advanceToBlocked();
+        failoverScenario.request = Optional.of(
+                new OperatorRequest.Failover(1, "alice", Optional.empty(), false, "clients cannot connect"));
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.FENCING);
     }
 
     @Test
-    void isNoReasonWhyItsLossWouldNotBeMended() {
-        facts.verdict = HealthStatus.HEALTHY;
-        assertThat(new FailoverDecider().refusalToBegin(facts.snapshot())).isEmpty();
+    void isNotReportedAsObstacleToAutomaticFailover() {
+        failoverScenario.verdict = HealthStatus.HEALTHY;
+        assertThat(new FailoverDecider().automaticFailoverRejection(failoverScenario.snapshot()))
+                .isEmpty();
     }
 
-    /** The agent of the primary owes the next report after its last one, which was asked for so long ago. */
-    private void overdue(Duration age) {
-        AgentReport last = Objects.requireNonNull(facts.reports.get(A));
-        facts.reports.put(A, last.with(new AgentReport.Hearing(age, true)));
+    /** Gives the primary's last report this age, and marks the next one as overdue. */
+    private void markReportOverdue(Duration age) {
+        AgentReport last = Objects.requireNonNull(failoverScenario.reports.get(A));
+        failoverScenario.reports.put(A, last.with(new AgentReport.Freshness(age, true)));
     }
 
-    private void block() {
-        assertThat(facts.decide().record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
-        facts.pass(Duration.ofSeconds(1));
-        assertThat(types(facts.decide())).containsExactly(EventType.FAILOVER_BLOCKED);
+    private void advanceToBlocked() {
+        assertThat(failoverScenario.decide().record().phase()).isEqualTo(FailoverPhase.SUSPECTED);
+        failoverScenario.advanceClock(Duration.ofSeconds(1));
+        assertThat(types(failoverScenario.decide())).containsExactly(EventType.FAILOVER_BLOCKED);
     }
 
     private static List<EventType> types(FailoverDecision decision) {

@@ -1,72 +1,73 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A store that was restored from a backup knows less than the agents that have obeyed since. */
+/** Tests a store that was restored from a backup and is older than the commands that agents have accepted. */
 class StaleRecordTest {
 
-    private final Facts facts = restored(new Facts());
+    private final FailoverScenario failoverScenario = restored(new FailoverScenario());
 
-    /** With a record that is older than what the agents of {@code b} and {@code c} have obeyed. */
-    static Facts restored(Facts facts) {
-        PrimaryRecord backup = facts.record;
-        facts.record = backup.at(
-                new OrderNumber(backup.number().epoch(), backup.number().step() + 3));
-        facts.following(B, A, 1, 100);
-        facts.following(C, A, 1, 100);
-        facts.record = backup;
-        return facts;
+    /** Makes the record older than the tokens that the agents of {@code b} and {@code c} have accepted. */
+    static FailoverScenario restored(FailoverScenario failoverScenario) {
+        PrimaryRecord backup = failoverScenario.record;
+        failoverScenario.record = backup.withFencingToken(new FencingToken(
+                backup.fencingToken().epoch(), backup.fencingToken().step() + 3));
+        failoverScenario.reportFollowing(B, A, 1, 100);
+        failoverScenario.reportFollowing(C, A, 1, 100);
+        failoverScenario.record = backup;
+        return failoverScenario;
     }
 
     @Test
-    void isNotReliedOnForAnything() {
-        FailoverDecision decision = facts.decide();
+    void blocksAllActions() {
+        FailoverDecision decision = failoverScenario.decide();
 
         assertThat(decision.record().phase()).isEqualTo(FailoverPhase.BLOCKED);
-        assertThat(decision.inaction().map(Refusal::code)).contains(Refusal.Code.STALE_RECORD);
-        assertThat(decision.record().reign()).isEqualTo(decision.before().reign());
-        assertThat(decision.orders()).isEmpty();
+        assertThat(decision.blockedReason().map(Rejection::code)).contains(Rejection.Code.STALE_RECORD);
+        assertThat(decision.record().primaryState()).isEqualTo(decision.before().primaryState());
+        assertThat(decision.commands()).isEmpty();
     }
 
     @Test
-    void isNotToldByANodeThatOnlyJoins() {
-        Facts well = new Facts();
+    void ignoresNewerTokenOfJoiningNode() {
+        FailoverScenario healthy = new FailoverScenario();
         NodeId newcomer = new NodeId("d");
-        well.members.add(Facts.member(newcomer));
-        PrimaryRecord record = well.record;
-        well.record = record.at(new OrderNumber(9, 90));
-        well.detached(newcomer, 1, 100);
-        well.record = record;
+        healthy.members.add(FailoverScenario.member(newcomer));
+        PrimaryRecord record = healthy.record;
+        healthy.record = record.withFencingToken(new FencingToken(9, 90));
+        healthy.reportDetached(newcomer, 1, 100);
+        healthy.record = record;
 
-        assertThat(well.decide().record().phase()).isEqualTo(FailoverPhase.STEADY);
+        assertThat(healthy.decide().record().phase()).isEqualTo(FailoverPhase.STEADY);
     }
 
     @Test
-    void staysSoThoughItsOwnNumberGrowsAndTheAgentsThatKnowBetterAreGone() {
-        facts.decide();
-        facts.reports.remove(B);
-        facts.reports.remove(C);
-        facts.pass(Duration.ofHours(1));
+    void staysBlockedAfterAgentsWithNewerTokensDisappear() {
+        failoverScenario.decide();
+        failoverScenario.reports.remove(B);
+        failoverScenario.reports.remove(C);
+        failoverScenario.advanceClock(Duration.ofHours(1));
 
-        assertThat(facts.decide().changes()).isFalse();
-        facts.verdict = HealthStatus.UNHEALTHY;
-        assertThat(facts.decide().changes()).isFalse();
-        facts.request = Optional.of(new OperatorRequest.Failover(1, "alice", Optional.empty(), true, "it must be"));
-        FailoverDecision asked = facts.decide();
-        assertThat(asked.refused().map(Refusal::code)).contains(Refusal.Code.STALE_RECORD);
-        assertThat(asked.orders()).isEmpty();
+        assertThat(failoverScenario.decide().hasChanges()).isFalse();
+        failoverScenario.verdict = HealthStatus.UNHEALTHY;
+        assertThat(failoverScenario.decide().hasChanges()).isFalse();
+        failoverScenario.request =
+                Optional.of(new OperatorRequest.Failover(1, "alice", Optional.empty(), true, "emergency"));
+        FailoverDecision requested = failoverScenario.decide();
+        assertThat(requested.rejection().map(Rejection::code)).contains(Rejection.Code.STALE_RECORD);
+        assertThat(requested.commands()).isEmpty();
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.promotion;
 
-import static dev.holdfast.failover.promotion.Facts.A;
-import static dev.holdfast.failover.promotion.Facts.ANY_1;
-import static dev.holdfast.failover.promotion.Facts.B;
-import static dev.holdfast.failover.promotion.Facts.C;
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.replication.FailoverPhase;
@@ -23,30 +23,31 @@ class StalledStorageTest {
             Optional.empty(),
             Optional.empty());
 
-    private final Facts facts = new Facts();
+    private final FailoverScenario failoverScenario = new FailoverScenario();
 
     @Test
     void failsOverAlthoughHealthChecksPassAndCountsDowntimeFromLastWrite() {
-        facts.with(STALLED, () -> facts.primary(A, 1, 100, ANY_1));
-        List<FailoverEvent> events = facts.decide().events();
-        assertThat(facts.record.phase()).isEqualTo(FailoverPhase.FENCING);
-        assertThat(facts.record.handover().orElseThrow().cause())
+        failoverScenario.withNodeConditions(STALLED, () -> failoverScenario.reportPrimary(A, 1, 100, ANY_1));
+        List<FailoverEvent> events = failoverScenario.decide().events();
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.FENCING);
+        assertThat(failoverScenario.record.activeFailover().orElseThrow().cause())
                 .isEqualTo("the storage of a has completed no write for 10 s");
         assertThat(events.getFirst().evidence())
-                .containsEntry("lostSince", facts.now.minusMillis(10_100).toString());
+                .containsEntry(
+                        "lostSince", failoverScenario.now.minusMillis(10_100).toString());
     }
 
     @Test
     void keepsPrimaryWhenSharedStorageStalls() {
-        facts.with(STALLED, () -> {
-            facts.primary(A, 1, 100, ANY_1);
-            facts.following(B, A, 1, 100);
-            facts.following(C, A, 1, 100);
+        failoverScenario.withNodeConditions(STALLED, () -> {
+            failoverScenario.reportPrimary(A, 1, 100, ANY_1);
+            failoverScenario.reportFollowing(B, A, 1, 100);
+            failoverScenario.reportFollowing(C, A, 1, 100);
         });
-        facts.decide();
-        assertThat(facts.record.phase()).isEqualTo(FailoverPhase.SUSPECTED);
-        facts.primary(A, 1, 110, ANY_1);
-        facts.decide();
-        assertThat(facts.record.phase()).isEqualTo(FailoverPhase.STEADY);
+        failoverScenario.decide();
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.SUSPECTED);
+        failoverScenario.reportPrimary(A, 1, 110, ANY_1);
+        failoverScenario.decide();
+        assertThat(failoverScenario.record.phase()).isEqualTo(FailoverPhase.STEADY);
     }
 }

@@ -1,4 +1,4 @@
-/** Tests of how failovers are decided. */
+/** Tests of the failover decision logic. */
 @NullMarked
 package dev.holdfast.failover.promotion;
 

@@ -2,8 +2,8 @@ package dev.holdfast.failover.publication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.publication.plan.Endpoints;
-import dev.holdfast.failover.publication.plan.Stamp;
+import dev.holdfast.failover.publication.plan.DesiredEndpoints;
+import dev.holdfast.failover.publication.plan.PublishedVersion;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.publication.Publication;
@@ -22,15 +22,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class EndpointsTest {
 
-    private final PublishedCluster cluster = new PublishedCluster(
+    private final PublishedClusterFixture cluster = new PublishedClusterFixture(
             new InMemoryClusterStateStore(InstantSource.system()), new Publication(Optional.empty(), Optional.empty()));
 
     @ParameterizedTest
     @EnumSource(
             value = FailoverPhase.class,
             names = {"FENCING", "PROMOTING"})
-    void nothingIsSaidWhileThePrimaryIsBeingReplaced(FailoverPhase phase) {
-        cluster.primary(2, 1, phase, true, Set.of());
+    void isEmptyWhilePrimaryIsBeingReplaced(FailoverPhase phase) {
+        cluster.setPrimary(2, 1, phase, true, Set.of());
 
         assertThat(endpoints()).isEmpty();
     }
@@ -40,54 +40,54 @@ class EndpointsTest {
             value = FailoverPhase.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"FENCING", "PROMOTING"})
-    void aConfirmedPrimaryIsPublishedAndAnUnconfirmedOneIsNot(FailoverPhase phase) {
-        cluster.primary(2, 1, phase, true, Set.of());
+    void publishesOnlyConfirmedPrimary(FailoverPhase phase) {
+        cluster.setPrimary(2, 1, phase, true, Set.of());
         assertThat(endpoints())
-                .contains(new Endpoints(
-                        new Stamp(2, 7),
+                .contains(new DesiredEndpoints(
+                        new PublishedVersion(2, 7),
                         Endpoint.parse("10.0.0.1:5432"),
                         List.of(Endpoint.parse("10.0.0.2:5432"), Endpoint.parse("10.0.0.3:5432"))));
 
-        cluster.primary(2, 1, phase, false, Set.of());
+        cluster.setPrimary(2, 1, phase, false, Set.of());
         assertThat(endpoints()).isEmpty();
     }
 
     @Test
-    void nothingIsSaidBeforeThereIsAPrimary() {
+    void isEmptyBeforeBootstrap() {
         assertThat(endpoints()).isEmpty();
     }
 
     @Test
-    void onlyStandbysThatTakeTrafficAndHoldTheClustersHistoryArePublished() {
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        cluster.verdict(2, HealthStatus.UNHEALTHY);
+    void excludesUnhealthyAndPendingReinitStandbys() {
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        cluster.setHealth(2, HealthStatus.UNHEALTHY);
         assertThat(endpoints().orElseThrow().others()).containsExactly(Endpoint.parse("10.0.0.3:5432"));
 
-        cluster.verdict(2, HealthStatus.HEALTHY);
-        cluster.primary(1, 1, FailoverPhase.STEADY, true, Set.of(PublishedCluster.id(3)));
+        cluster.setHealth(2, HealthStatus.HEALTHY);
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY, true, Set.of(PublishedClusterFixture.id(3)));
         assertThat(endpoints().orElseThrow().others()).containsExactly(Endpoint.parse("10.0.0.2:5432"));
     }
 
     @Test
-    void thePrimaryStaysPublishedWhateverTheObserversThinkOfIt() {
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        cluster.verdict(1, HealthStatus.UNHEALTHY);
+    void publishesPrimaryRegardlessOfHealth() {
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        cluster.setHealth(1, HealthStatus.UNHEALTHY);
 
         assertThat(endpoints().orElseThrow().primary()).hasValue(Endpoint.parse("10.0.0.1:5432"));
     }
 
     @Test
-    void withoutAPrimaryAllThatTakeTrafficArePublishedAndNoneIsNoReasonToForgetThem() {
-        assertThat(Endpoints.ofNodes(cluster.members(), new Revision(7), Map.of(), Instant.EPOCH)
+    void publishesServingNodesWithoutPrimaryAndIsEmptyWhenNoneServes() {
+        assertThat(DesiredEndpoints.ofNodes(cluster.snapshot(), new Revision(7), Map.of(), Instant.EPOCH)
                         .orElseThrow()
                         .others())
                 .hasSize(3);
-        List.of(1, 2, 3).forEach(node -> cluster.verdict(node, HealthStatus.UNHEALTHY));
-        assertThat(Endpoints.ofNodes(cluster.members(), new Revision(7), Map.of(), Instant.EPOCH))
+        List.of(1, 2, 3).forEach(node -> cluster.setHealth(node, HealthStatus.UNHEALTHY));
+        assertThat(DesiredEndpoints.ofNodes(cluster.snapshot(), new Revision(7), Map.of(), Instant.EPOCH))
                 .isEmpty();
     }
 
-    private Optional<Endpoints> endpoints() {
-        return Endpoints.of(cluster.members(), new Revision(7));
+    private Optional<DesiredEndpoints> endpoints() {
+        return DesiredEndpoints.of(cluster.snapshot(), new Revision(7));
     }
 }

@@ -2,18 +2,18 @@ package dev.holdfast.failover.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Servicing;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
@@ -40,53 +40,53 @@ class FailoverMetricsTest {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(DB));
             change.put(StoreFixtures.cluster(DB.value()));
             return change.put(new ClusterPrimary(
-                    DB, PrimaryRecord.initial(A, 1, Synchronous.NONE, now), Optional.empty(), Revision.NONE));
+                    DB, PrimaryRecord.initial(A, 1, SyncQuorum.NONE, now), Optional.empty(), Revision.NONE));
         });
     }
 
     private ClusterPrimary event(EventType type, long epoch) {
         now = now.plusMillis(100);
         return store.change(change -> {
-            change.record(JournalEntry.of(type, "failover-service", "so it was")
+            change.record(JournalEntry.of(type, "failover-service", "test event")
                     .about(DB, A)
                     .with(Map.of("epoch", epoch, "primary", A.value(), "kind", "SWITCHOVER")));
             ClusterPrimary stored = change.primary(DB).orElseThrow();
-            return change.put(stored.with(stored.record().at(new OrderNumber(epoch, 1))));
+            return change.put(stored.with(stored.record().withFencingToken(new FencingToken(epoch, 1))));
         });
     }
 
     private void failover(long epoch, EventType end) {
         for (EventType type : List.of(EventType.FAILOVER_STARTED, EventType.FAILOVER_RECOVERING, end)) {
-            metrics.keeps(event(type, epoch));
+            metrics.update(event(type, epoch));
         }
     }
 
     @Test
-    void lagIsShownOfStandbysThatAreKnownUntilTheClusterIsKeptElsewhere() {
+    void exportsKnownLagUntilOwnershipIsLost() {
         store.change(change -> {
             change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED));
             change.put(StoreFixtures.region("eu", "a"));
             return change.put(StoreFixtures.node("b", "db", "eu", "a"));
         });
-        ClusterState.Members members = store.<Optional<ClusterState.Members>>read(
+        ClusterState.ClusterSnapshot clusterSnapshot = store.<Optional<ClusterState.ClusterSnapshot>>read(
                         view -> view.clusterSnapshot(DB))
                 .orElseThrow();
-        metrics.lag(members, Map.of(B, 4096L));
+        metrics.updateLag(clusterSnapshot, Map.of(B, 4096L));
         assertThat(registry.get("holdfast.replication.lag")
                         .tags("cluster", "db", "node", "b", "region", "eu")
                         .gauge()
                         .value())
                 .isEqualTo(4096);
-        metrics.lag(members, Map.of(B, 0L));
+        metrics.updateLag(clusterSnapshot, Map.of(B, 0L));
         assertThat(registry.get("holdfast.replication.lag").gauge().value()).isZero();
-        metrics.lag(members, Map.of());
+        metrics.updateLag(clusterSnapshot, Map.of());
         assertThat(registry.find("holdfast.replication.lag").gauge()).isNull();
-        metrics.lag(members, Map.of(B, 1L));
-        metrics.leaves(DB);
+        metrics.updateLag(clusterSnapshot, Map.of(B, 1L));
+        metrics.remove(DB);
         assertThat(registry.find("holdfast.replication.lag").gauge()).isNull();
     }
 
-    private double ended(String outcome) {
+    private double endedCount(String outcome) {
         return registry.get("holdfast.failover.ended")
                 .tags("cluster", "db", "kind", "switchover", "outcome", outcome)
                 .counter()
@@ -94,16 +94,16 @@ class FailoverMetricsTest {
     }
 
     @Test
-    void whatEndsIsCountedOnceWithItsOutage() {
+    void countsEndedFailoverOnceWithOutage() {
         failover(2, EventType.FAILOVER_COMPLETED);
-        metrics.keeps(
+        metrics.update(
                 store.<Optional<ClusterPrimary>>read(view -> view.primary(DB)).orElseThrow());
         failover(3, EventType.FAILOVER_COMPLETED);
-        metrics.keeps(event(EventType.FAILOVER_STARTED, 4));
-        metrics.keeps(event(EventType.FAILOVER_CANCELLED, 4));
+        metrics.update(event(EventType.FAILOVER_STARTED, 4));
+        metrics.update(event(EventType.FAILOVER_CANCELLED, 4));
 
-        assertThat(ended("completed")).isEqualTo(2);
-        assertThat(ended("cancelled")).isOne();
+        assertThat(endedCount("completed")).isEqualTo(2);
+        assertThat(endedCount("cancelled")).isOne();
         assertThat(registry.get("holdfast.failover.outage")
                         .tags("cluster", "db", "kind", "switchover")
                         .timer()
@@ -113,34 +113,34 @@ class FailoverMetricsTest {
     }
 
     @Test
-    void whatWasLostIsCountedOnceItIsKnown() {
+    void countsDataLossOnceMeasured() {
         failover(2, EventType.FAILOVER_COMPLETED);
         now = now.plusMillis(100);
-        metrics.keeps(store.change(change -> {
-            change.record(JournalEntry.of(EventType.LOSS_DETERMINED, "failover-service", "70 bytes")
+        metrics.update(store.change(change -> {
+            change.record(JournalEntry.of(EventType.DATA_LOSS_MEASURED, "failover-service", "70 bytes")
                     .about(DB, A)
-                    .with(Map.of("lostIn", "2", "former", A.value(), "bytes", "70", "transactions", "3")));
+                    .with(Map.of("lostInEpoch", "2", "formerPrimary", A.value(), "bytes", "70", "transactions", "3")));
             ClusterPrimary stored = change.primary(DB).orElseThrow();
-            return change.put(stored.with(stored.record().at(new OrderNumber(2, 2))));
+            return change.put(stored.with(stored.record().withFencingToken(new FencingToken(2, 2))));
         }));
-        metrics.keeps(event(EventType.REPLICATION_CHANGED, 2));
+        metrics.update(event(EventType.REPLICATION_CHANGED, 2));
 
-        assertThat(registry.get("holdfast.failover.lost.log").counter().count()).isEqualTo(70);
+        assertThat(registry.get("holdfast.failover.lost.wal").counter().count()).isEqualTo(70);
         assertThat(registry.get("holdfast.failover.lost.transactions").counter().count())
                 .isEqualTo(3);
-        assertThat(ended("completed")).isOne();
+        assertThat(endedCount("completed")).isOne();
     }
 
     @Test
-    void whatEndedElsewhereIsNotCountedHere() {
+    void ignoresFailoverThatEndedUnderAnotherOwner() {
         event(EventType.FAILOVER_STARTED, 2);
-        metrics.keeps(event(EventType.FAILOVER_COMPLETED, 2));
-        metrics.keeps(event(EventType.REPLICATION_CHANGED, 2));
+        metrics.update(event(EventType.FAILOVER_COMPLETED, 2));
+        metrics.update(event(EventType.REPLICATION_CHANGED, 2));
 
         assertThat(registry.find("holdfast.failover.ended").counter()).isNull();
     }
 
-    private double shown(String gauge) {
+    private double gaugeValue(String gauge) {
         return registry.get("holdfast.failover." + gauge)
                 .tag("cluster", "db")
                 .gauge()
@@ -148,33 +148,35 @@ class FailoverMetricsTest {
     }
 
     @Test
-    void whatWaitsForBeingDoneToNodesIsShownWhereTheClusterIsKept() {
+    void exportsPendingMaintenanceOfOwnedCluster() {
         ClusterPrimary stored = event(EventType.REPLICATION_CHANGED, 1);
-        metrics.keeps(stored);
-        assertThat(shown("nodes.doubtful")).isZero();
-        assertThat(shown("nodes.restarting")).isZero();
-        assertThat(shown("parameters.stopped")).isZero();
+        metrics.update(stored);
+        assertThat(gaugeValue("nodes.pending.reinit")).isZero();
+        assertThat(gaugeValue("nodes.restarting")).isZero();
+        assertThat(gaugeValue("parameters.stopped")).isZero();
 
         PrimaryRecord record = stored.record()
-                .withDoubtful(Set.of(B))
-                .with(Servicing.NONE
-                        .withRestart(B, Servicing.Restart.ordered("one", "alice", now))
-                        .with(new Servicing.Rollout("digest", Set.of(), Servicing.Rollout.Stage.STOPPED, "why")));
-        metrics.keeps(stored.with(record));
-        assertThat(shown("nodes.doubtful")).isOne();
-        assertThat(shown("nodes.restarting")).isOne();
-        assertThat(shown("parameters.stopped")).isOne();
+                .withPendingReinit(Set.of(B))
+                .with(MaintenanceTasks.NONE
+                        .withRestart(B, MaintenanceTasks.Restart.requested("one", "alice", now))
+                        .with(new MaintenanceTasks.Rollout(
+                                "digest", Set.of(), MaintenanceTasks.Rollout.Stage.STOPPED, "why")));
+        metrics.update(stored.with(record));
+        assertThat(gaugeValue("nodes.pending.reinit")).isOne();
+        assertThat(gaugeValue("nodes.restarting")).isOne();
+        assertThat(gaugeValue("parameters.stopped")).isOne();
 
-        metrics.leaves(DB);
-        assertThat(registry.find("holdfast.failover.nodes.doubtful").gauge()).isNull();
+        metrics.remove(DB);
+        assertThat(registry.find("holdfast.failover.nodes.pending.reinit").gauge())
+                .isNull();
     }
 
     @Test
-    void theEpochOfAClusterThatIsKeptElsewhereIsNotShown() {
-        metrics.keeps(event(EventType.REPLICATION_CHANGED, 1));
+    void removesEpochGaugeWhenOwnershipIsLost() {
+        metrics.update(event(EventType.REPLICATION_CHANGED, 1));
         assertThat(registry.find("holdfast.failover.epoch").gauge()).isNotNull();
 
-        metrics.leaves(DB);
+        metrics.remove(DB);
 
         assertThat(registry.find("holdfast.failover.epoch").gauge()).isNull();
     }

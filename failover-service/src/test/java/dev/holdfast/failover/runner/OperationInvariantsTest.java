@@ -15,60 +15,61 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /**
- * Rolling restarts while nodes, services, the gateway and runners come and go at random: {@link SimulatedCluster} checks
- * that no more nodes than allowed, of one zone, are out, that no process ends while its node may have requests, and that
- * whoever is taken out leaves enough others in service.
+ * Runs rolling restarts while nodes, services, the gateway and reconcilers fail and recover at random.
+ * {@link SimulatedCluster} checks that at most the allowed number of nodes, all in one zone, are out of service, that
+ * no process exits while its node may have requests, and that enough other nodes remain in service.
  */
 class OperationInvariantsTest {
 
-    private static final Duration TROUBLE = Duration.ofMinutes(3);
+    private static final Duration FAULT_PERIOD = Duration.ofMinutes(3);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     @Property(tries = 60)
-    void keepsItsPromisesWhateverFails(
+    void maintainsInvariantsUnderRandomFaults(
             @ForAll long seed,
             @ForAll @IntRange(min = 2, max = 6) int nodes,
-            @ForAll @IntRange(min = 1, max = 2) int most) {
+            @ForAll @IntRange(min = 1, max = 2) int maxUnavailable) {
         Random random = new Random(seed);
-        SimulatedCluster world = new SimulatedCluster(nodes, 2, random.nextInt(4) > 0);
-        world.hookDelay = Duration.ofSeconds(random.nextInt(10));
-        OperationId id = world.start(Orders.rollingRestart(Math.min(most, nodes - 1)));
-        OperationRunner runner = world.runner("replica-0");
-        int runners = 1;
-        for (Duration passed = Duration.ZERO;
-                passed.compareTo(TROUBLE) < 0 && !world.operation(id).state().isFinal();
-                passed = passed.plus(SimulatedCluster.TIMINGS.tickInterval())) {
+        SimulatedCluster simulation = new SimulatedCluster(nodes, 2, random.nextInt(4) > 0);
+        simulation.hookDelay = Duration.ofSeconds(random.nextInt(10));
+        OperationId id = simulation.start(OperationSpecs.rollingRestart(Math.min(maxUnavailable, nodes - 1)));
+        OperationReconciler reconciler = simulation.newReconciler("replica-0");
+        int replicas = 1;
+        for (Duration elapsed = Duration.ZERO;
+                elapsed.compareTo(FAULT_PERIOD) < 0
+                        && !simulation.operation(id).state().isFinal();
+                elapsed = elapsed.plus(SimulatedCluster.TIMINGS.tickInterval())) {
             switch (random.nextInt(60)) {
-                case 0 -> runner = world.runner("replica-" + runners++);
-                case 1 -> world.regionServiceAway = random.nextBoolean();
-                case 2 -> world.healthServiceAway = random.nextBoolean();
-                case 3 -> world.gatewayAway = random.nextBoolean();
-                case 4 -> world.machine(1 + random.nextInt(nodes)).down = random.nextInt(3) == 0;
-                case 5 -> world.machine(1 + random.nextInt(nodes)).broken = random.nextInt(3) == 0;
-                case 6, 7 -> world.tell(id, new Trigger.Confirm("bob", Optional.empty()));
+                case 0 -> reconciler = simulation.newReconciler("replica-" + replicas++);
+                case 1 -> simulation.regionServiceDown = random.nextBoolean();
+                case 2 -> simulation.healthServiceDown = random.nextBoolean();
+                case 3 -> simulation.gatewayDown = random.nextBoolean();
+                case 4 -> simulation.process(1 + random.nextInt(nodes)).down = random.nextInt(3) == 0;
+                case 5 -> simulation.process(1 + random.nextInt(nodes)).failsToBoot = random.nextInt(3) == 0;
+                case 6, 7 -> simulation.applyTrigger(id, new Trigger.Confirm("bob", Optional.empty()));
                 case 8 -> {
                     if (random.nextInt(5) == 0) {
-                        world.tell(id, new Trigger.Cancel("bob"));
+                        simulation.applyTrigger(id, new Trigger.Cancel("bob"));
                     }
                 }
                 default -> {}
             }
-            runner.sweep();
-            world.pass();
+            reconciler.reconcile();
+            simulation.tick();
         }
-        Operation ended = world.runUntilEnd(runner, id, PATIENCE);
-        requireToldWell(world, ended, nodes);
-        runner.sweep();
-        world.pass();
-        runner.sweep();
-        assertThat(world.operation(id)).isEqualTo(ended);
+        Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
+        assertOutcomeListsDisabledNodes(simulation, ended, nodes);
+        reconciler.reconcile();
+        simulation.tick();
+        reconciler.reconcile();
+        assertThat(simulation.operation(id)).isEqualTo(ended);
     }
 
-    /** Whoever reads the outcome knows of every node that is not in service, and a success leaves none. */
-    private static void requireToldWell(SimulatedCluster world, Operation ended, int nodes) {
+    /** Asserts that the outcome names every node left out of service, and that only a failed operation leaves any. */
+    private static void assertOutcomeListsDisabledNodes(SimulatedCluster simulation, Operation ended, int nodes) {
         for (int number = 1; number <= nodes; number++) {
-            AdminState state = world.adminState(number);
+            AdminState state = simulation.adminState(number);
             if (state != AdminState.ENABLED) {
                 assertThat(ended.state()).isEqualTo(OperationState.FAILED);
                 assertThat(ended.outcome().orElseThrow())

@@ -11,13 +11,13 @@ import dev.holdfast.api.NodesApi;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.client.CallHeaders;
-import dev.holdfast.client.Replicas;
-import dev.holdfast.failover.client.NodeChecks;
-import dev.holdfast.failover.client.NodeOrders;
-import dev.holdfast.failover.client.RestartHooks;
-import dev.holdfast.failover.command.OperationDesk;
-import dev.holdfast.failover.operation.Limits;
-import dev.holdfast.failover.operation.OperationOrder;
+import dev.holdfast.client.ServiceReplicas;
+import dev.holdfast.failover.client.AdminStateClient;
+import dev.holdfast.failover.client.NodeProbeClient;
+import dev.holdfast.failover.client.RestartHookClient;
+import dev.holdfast.failover.command.OperationCommands;
+import dev.holdfast.failover.operation.OperationSpec;
+import dev.holdfast.failover.operation.OperationTimeouts;
 import dev.holdfast.failover.operation.Trigger;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
@@ -32,7 +32,6 @@ import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.operation.OperationStep;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -45,6 +44,7 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.RestartHook;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
@@ -72,53 +72,54 @@ import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
 /**
- * A cluster, the services around it and its gateway, in memory and on virtual time: the store's twin, and hand-written
- * stand-ins behind the HTTP interfaces. Every part can be taken away. The invariants are checked at every tick.
+ * Simulates a cluster, its services and its gateway on virtual time, using the in-memory store and fakes behind the
+ * HTTP interfaces. Each part can be made unavailable. The invariants are checked on every tick.
  */
 public final class SimulatedCluster {
 
     public static final ClusterId SHOP = new ClusterId("shop");
     public static final String GATEWAY = "http://gateway:9000";
-    public static final Limits LIMITS = new Limits(
+    public static final OperationTimeouts TIMEOUTS = new OperationTimeouts(
             Duration.ofSeconds(20),
             Duration.ofSeconds(30),
             Duration.ofSeconds(40),
             Duration.ofMinutes(5),
             Duration.ofSeconds(30),
             Duration.ofSeconds(5));
-    public static final RunnerTimings TIMINGS =
-            new RunnerTimings(Duration.ofMillis(200), Duration.ofSeconds(5), Duration.ofSeconds(1));
+    public static final OperationTimings TIMINGS =
+            new OperationTimings(Duration.ofMillis(200), Duration.ofSeconds(5), Duration.ofSeconds(1));
     private static final Duration BOOT_TIME = Duration.ofSeconds(3);
 
     public final VirtualTime time = new VirtualTime();
     public final InMemoryClusterStateStore store = new InMemoryClusterStateStore(time);
     public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final Map<NodeId, Machine> machines = new TreeMap<>();
+    private final Map<NodeId, NodeProcess> processes = new TreeMap<>();
     public final List<NodeId> restarted = new ArrayList<>();
-    public boolean regionServiceAway;
-    public boolean healthServiceAway;
-    public boolean gatewayAway;
+    public boolean regionServiceDown;
+    public boolean healthServiceDown;
+    public boolean gatewayDown;
     public boolean healthFrozen;
-    public Optional<HttpStatus> hookFails = Optional.empty();
-    /** From the call of the hook to the end of the old process. */
+    public Optional<HttpStatus> hookFailureStatus = Optional.empty();
+    /** The time from the hook call until the old process exits. */
     public Duration hookDelay = Duration.ZERO;
 
-    private final Map<String, NodeId> restartsUnderKey = new HashMap<>();
+    private final Map<String, NodeId> restartsByKey = new HashMap<>();
     private Optional<Integer> maxUnavailable = Optional.empty();
     private final AtomicLong ids = new AtomicLong();
-    private final OperationDesk desk = new OperationDesk(LIMITS, () -> new UUID(0, ids.incrementAndGet()));
+    private final OperationCommands commands =
+            new OperationCommands(TIMEOUTS, () -> new UUID(0, ids.incrementAndGet()));
 
     /** The process behind a node. */
-    public static final class Machine {
-        public boolean broken;
+    public static final class NodeProcess {
+        public boolean failsToBoot;
         public boolean down;
         public int outstanding;
         public int connections;
         public Instant upFrom = Instant.MIN;
-        private Optional<Instant> oldProcessEnds = Optional.empty();
+        private Optional<Instant> oldProcessExitsAt = Optional.empty();
     }
 
-    /** Nodes are named {@code node-1}, {@code node-2}, … and spread over the zones in equal runs. */
+    /** Creates the nodes {@code node-1}, {@code node-2}, … and assigns them to zones in equal consecutive groups. */
     public SimulatedCluster(int nodes, int zones, boolean hook) {
         List<ZoneId> zoneIds = new ArrayList<>();
         for (int zone = 0; zone < zones; zone++) {
@@ -134,7 +135,7 @@ public final class SimulatedCluster {
             change.put(new Cluster(SHOP, settings(hook), Revision.NONE));
             for (int index = 0; index < nodes; index++) {
                 NodeId id = node(index + 1);
-                machines.put(id, new Machine());
+                processes.put(id, new NodeProcess());
                 change.put(new Node(
                         id,
                         SHOP,
@@ -150,24 +151,23 @@ public final class SimulatedCluster {
             }
             return true;
         });
-        judgeHealth();
+        updateVerdicts();
     }
 
     public static NodeId node(int number) {
         return new NodeId("node-" + number);
     }
 
-    public Machine machine(int number) {
-        return machine(node(number));
+    public NodeProcess process(int number) {
+        return process(node(number));
     }
 
-    private Machine machine(NodeId id) {
-        return Objects.requireNonNull(machines.get(id));
+    private NodeProcess process(NodeId id) {
+        return Objects.requireNonNull(processes.get(id));
     }
 
     public static ClusterSettings settings(boolean hook) {
-        return ClusterSettings.DEFAULT
-                .change()
+        return ClusterSettings.DEFAULT.toBuilder()
                 .drainTimeout(Duration.ofSeconds(10))
                 .restart(
                         hook
@@ -177,14 +177,16 @@ public final class SimulatedCluster {
                 .build();
     }
 
-    public OperationRunner runner(String holder) {
+    public OperationReconciler newReconciler(String holder) {
         OperationMetrics metrics = new OperationMetrics(meters);
-        ActionRunner actions = new ActionRunner(
-                new ActionRunner.Remote(
-                        new NodeOrders(new Replicas<NodesApi>(() -> Map.of("region", new RegionService()))),
-                        new NodeChecks(timeout -> new Replicas<NodeProbeApi>(() -> Map.of("health", this::probe))),
-                        () -> Map.of(GATEWAY, (GatewayNodesApi) this::askGateway),
-                        new RestartHooks(timeout -> RestClient.builder()
+        ActionExecutor actions = new ActionExecutor(
+                new ActionExecutor.Clients(
+                        new AdminStateClient(
+                                new ServiceReplicas<NodesApi>(() -> Map.of("region", new FakeRegionService()))),
+                        new NodeProbeClient(
+                                timeout -> new ServiceReplicas<NodeProbeApi>(() -> Map.of("health", this::probe))),
+                        () -> Map.of(GATEWAY, (GatewayNodesApi) this::queryGateway),
+                        new RestartHookClient(timeout -> RestClient.builder()
                                 .requestFactory(this::hookRequest)
                                 .build()),
                         (cluster, request) -> Optional.empty()),
@@ -192,26 +194,33 @@ public final class SimulatedCluster {
                 Runnable::run,
                 time::nanos,
                 metrics);
-        return new OperationRunner(
-                new OperationRunner.SharedState(store, store), actions, LIMITS, TIMINGS, holder, time::nanos, metrics);
+        return new OperationReconciler(
+                new OperationReconciler.SharedState(store, store),
+                actions,
+                TIMEOUTS,
+                TIMINGS,
+                holder,
+                time::nanos,
+                metrics);
     }
 
     /** Starts the operation as the API does. */
-    public OperationId start(OperationOrder order) {
-        maxUnavailable = order.parameters().maxUnavailable();
-        return store.change(change -> desk.start(change, SHOP, order, "alice")).id();
+    public OperationId start(OperationSpec spec) {
+        maxUnavailable = spec.parameters().maxUnavailable();
+        return store.change(change -> commands.start(change, SHOP, spec, "alice"))
+                .id();
     }
 
-    /** Takes an operator's word as the API does; nothing happens when it doesn't apply. */
-    public void tell(OperationId id, Trigger trigger) {
+    /** Confirms or cancels as the API does. Has no effect if the operation does not accept the trigger. */
+    public void applyTrigger(OperationId id, Trigger trigger) {
         try {
-            store.change(change -> desk.tell(change, id, trigger));
-        } catch (ProblemException refused) {
-            assertThat(refused.code()).isEqualTo(ProblemCode.OPERATION_NOT_WAITING);
+            store.change(change -> commands.applyTrigger(change, id, trigger));
+        } catch (ProblemException rejected) {
+            assertThat(rejected.code()).isEqualTo(ProblemCode.OPERATION_NOT_WAITING);
         }
     }
 
-    /** Leaves the operation with other steps, as another version of this service might. */
+    /** Replaces the operation's steps, as another version of this service might. */
     public void replaceSteps(OperationId id, List<OperationStep> steps) {
         store.change(change -> {
             Operation now = change.operation(id).orElseThrow();
@@ -237,12 +246,12 @@ public final class SimulatedCluster {
         return store.read(view -> view.operation(id)).orElseThrow();
     }
 
-    public Node member(int number) {
+    public Node storedNode(int number) {
         return store.read(view -> view.node(node(number))).orElseThrow();
     }
 
     public AdminState adminState(int number) {
-        return member(number).adminState();
+        return storedNode(number).adminState();
     }
 
     public List<JournalEvent> journal() {
@@ -250,147 +259,151 @@ public final class SimulatedCluster {
                 .reversed();
     }
 
-    /** Lets time pass by one tick: machines boot, requests end, observers judge. */
-    public void pass() {
+    /** Advances time by one tick, during which processes exit or boot and verdicts are updated. */
+    public void tick() {
         time.advance(TIMINGS.tickInterval());
-        endOldProcesses();
-        judgeHealth();
+        stopOldProcesses();
+        updateVerdicts();
         requireInvariants();
     }
 
-    /** Runs until the operation ends; fails when it doesn't within {@code limit}. */
-    public Operation runUntilEnd(OperationRunner runner, OperationId id, Duration limit) {
-        for (Duration passed = Duration.ZERO;
-                passed.compareTo(limit) <= 0;
-                passed = passed.plus(TIMINGS.tickInterval())) {
-            runner.sweep();
+    /** Runs until the operation finishes, and fails if that takes longer than {@code timeout}. */
+    public Operation runUntilFinished(OperationReconciler reconciler, OperationId id, Duration timeout) {
+        for (Duration elapsed = Duration.ZERO;
+                elapsed.compareTo(timeout) <= 0;
+                elapsed = elapsed.plus(TIMINGS.tickInterval())) {
+            reconciler.reconcile();
             Operation now = operation(id);
             if (now.state().isFinal()) {
                 return now;
             }
-            pass();
+            tick();
         }
-        throw new AssertionError("not ended within " + limit + ": " + operation(id));
+        throw new AssertionError("operation did not finish within " + timeout + ": " + operation(id));
     }
 
     public void setAdminState(NodeId id, AdminState state) {
-        store.change(change -> administer(change, id, state));
+        store.change(change -> applyAdminState(change, id, state));
     }
 
-    private static Node administer(StateChange change, NodeId id, AdminState state) {
+    private static Node applyAdminState(StateChange change, NodeId id, AdminState state) {
         Node node = change.node(id).orElseThrow();
         if (node.adminState() == state) {
             return node;
         }
         change.record(JournalEntry.of(EventType.NODE_ADMIN_STATE_CHANGED, "region-service", "set " + state)
                 .about(SHOP, id));
-        return change.put(node.administered(state));
+        return change.put(node.transitionTo(state));
     }
 
-    /** No more nodes out than allowed, and those of one zone; a node is never restarted while it may have requests. */
+    /** Checks that at most the allowed number of nodes are out of service, all in one zone. */
     private void requireInvariants() {
-        ClusterState.Members members =
+        ClusterState.ClusterSnapshot clusterSnapshot =
                 store.read(view -> view.clusterSnapshot(SHOP)).orElseThrow();
-        List<Node> out = members.nodes().stream()
+        List<Node> out = clusterSnapshot.nodes().stream()
                 .filter(node -> node.adminState() != AdminState.ENABLED)
                 .toList();
         if (out.size() > maxUnavailable.orElse(1)) {
-            throw new AssertionError("out of service at once: " + out);
+            throw new AssertionError("too many nodes are out of service: " + out);
         }
         if (out.stream().map(Node::zone).distinct().count() > 1) {
-            throw new AssertionError("out in two zones at once: " + out);
+            throw new AssertionError("nodes in more than one zone are out of service: " + out);
         }
     }
 
-    /** Whoever is ordered out of service leaves enough others in it. */
-    private void requireSpared(ClusterState.Members members, Node node) {
-        if (!members.takesTraffic(node)) {
+    /** Checks that taking the node out of service leaves enough other nodes serving. */
+    private void requireEnoughPeers(ClusterState.ClusterSnapshot clusterSnapshot, Node node) {
+        if (!clusterSnapshot.takesTraffic(node)) {
             return;
         }
-        long others = members.nodes().stream().filter(members::takesTraffic).count() - 1;
-        int needed = maxUnavailable.map(most -> members.nodes().size() - most).orElse(1);
+        long others = clusterSnapshot.nodes().stream()
+                        .filter(clusterSnapshot::takesTraffic)
+                        .count()
+                - 1;
+        int needed =
+                maxUnavailable.map(max -> clusterSnapshot.nodes().size() - max).orElse(1);
         if (others < Math.max(1, needed)) {
-            throw new AssertionError(node.id() + " is taken out, which leaves " + others + " of " + needed);
+            throw new AssertionError(
+                    "taking " + node.id() + " out of service leaves " + others + " of " + needed + " required nodes");
         }
     }
 
-    private boolean answers(NodeId id) {
-        Machine machine = machines.get(id);
-        return machine != null && !machine.down && !time.instant().isBefore(machine.upFrom);
+    private boolean isResponding(NodeId id) {
+        NodeProcess process = processes.get(id);
+        return process != null && !process.down && !time.instant().isBefore(process.upFrom);
     }
 
-    /** The observers, much simplified: a verdict holds as soon as it is true. */
-    public void judgeHealth() {
+    /** Simulates the observers, with verdicts that reflect the actual state immediately. */
+    public void updateVerdicts() {
         if (healthFrozen) {
             return;
         }
         store.change(change -> {
             for (Node node : change.nodesOf(SHOP)) {
-                Optional<NodeHealth> held = change.health(node.id());
-                HealthStatus status = answers(node.id()) ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY;
-                if (held.isEmpty() || held.get().status() != status) {
+                Optional<NodeHealth> current = change.health(node.id());
+                HealthStatus status = isResponding(node.id()) ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY;
+                if (current.isEmpty() || current.get().status() != status) {
                     change.record(JournalEntry.of(EventType.NODE_BECAME_HEALTHY, "health-service", status.name())
                             .about(SHOP, node.id()));
                     change.put(new NodeHealth(
                             node.id(),
                             status,
                             Optional.of(status),
-                            held.map(NodeHealth::incarnation).orElse(0L),
+                            current.map(NodeHealth::incarnation).orElse(0L),
                             change.now(),
                             "simulated",
-                            held.map(NodeHealth::version).orElse(Revision.NONE)));
+                            current.map(NodeHealth::version).orElse(Revision.NONE)));
                 }
-                if (status == HealthStatus.HEALTHY && node.synchronisedIn().isEmpty()) {
-                    change.record(JournalEntry.of(EventType.NODE_SYNCHRONISED, "region-service", "synchronised")
+                if (status == HealthStatus.HEALTHY && node.synchronizedIn().isEmpty()) {
+                    change.record(JournalEntry.of(EventType.NODE_SYNCHRONIZED, "region-service", "synchronized")
                             .about(SHOP, node.id()));
-                    change.put(change.node(node.id()).orElseThrow().withSynchronisedIn(Optional.of(0L)));
+                    change.put(change.node(node.id()).orElseThrow().withSynchronizedIn(Optional.of(0L)));
                 }
             }
             return true;
         });
     }
 
-    /** Region-service, as far as it takes orders: an order based on an older version changes nothing. */
-    private final class RegionService implements NodesApi {
+    /** Simulates the admin state API of region-service. A request based on a stale version changes nothing. */
+    private final class FakeRegionService implements NodesApi {
 
         @Override
         public NodeView node(NodeId id) {
-            throw new UnsupportedOperationException("the runner reads the store");
+            throw new UnsupportedOperationException("the reconciler reads nodes from the store");
         }
 
         @Override
         public NodeView setAdminState(NodeId id, boolean force, AdminStateRequest request) {
-            requireHere(!regionServiceAway);
+            requireReachable(!regionServiceDown);
             return store.change(change -> {
                 Node node = change.node(id).orElseThrow();
                 String current = "\"" + node.version() + "\"";
                 if (!current.equals(CallHeaders.current().get(HttpHeaders.IF_MATCH))) {
                     throw new HttpClientErrorException(HttpStatus.PRECONDITION_FAILED);
                 }
-                ClusterState.Members members =
+                ClusterState.ClusterSnapshot clusterSnapshot =
                         change.clusterSnapshot(SHOP).orElseThrow();
                 if (request.adminState() != AdminState.ENABLED && !force) {
-                    requireSpared(members, node);
-                    if (members.isLastInService(node)) {
+                    requireEnoughPeers(clusterSnapshot, node);
+                    if (clusterSnapshot.isLastInService(node)) {
                         throw new HttpClientErrorException(HttpStatus.CONFLICT);
                     }
                 }
-                Node changed = administer(change, id, request.adminState());
-                return NodeView.of(
-                        changed, change.clusterSnapshot(SHOP).orElseThrow());
+                Node changed = applyAdminState(change, id, request.adminState());
+                return NodeView.of(changed, change.clusterSnapshot(SHOP).orElseThrow());
             });
         }
     }
 
     private ProbeResult probe(NodeId id) {
-        requireHere(!healthServiceAway);
-        return answers(id)
+        requireReachable(!healthServiceDown);
+        return isResponding(id)
                 ? new ProbeResult(ProbeOutcome.SUCCESS, time.instant(), Duration.ofMillis(1), "200")
                 : new ProbeResult(ProbeOutcome.REFUSED, time.instant(), Duration.ofMillis(1), "connection refused");
     }
 
-    private GatewayNodeView askGateway(NodeId id) {
-        requireHere(!gatewayAway);
+    private GatewayNodeView queryGateway(NodeId id) {
+        requireReachable(!gatewayDown);
         return store.read(view -> new GatewayNodeView(
                 id,
                 view.revision(),
@@ -398,43 +411,47 @@ public final class SimulatedCluster {
                 view.node(id)
                         .map(node -> node.takesTraffic(settings(true), view.health(id)))
                         .orElse(false),
-                machines.getOrDefault(id, new Machine()).outstanding,
-                machines.getOrDefault(id, new Machine()).connections,
+                processes.getOrDefault(id, new NodeProcess()).outstanding,
+                processes.getOrDefault(id, new NodeProcess()).connections,
                 Optional.empty()));
     }
 
-    /** A deployer: it ends the old process after a while, and tells how that stands to whoever asks with the same key. */
+    /**
+     * Simulates a deployer that stops the old process after a delay, and reports the progress to calls with the same
+     * key.
+     */
     private ClientHttpRequest hookRequest(URI uri, HttpMethod method) {
         NodeId id = new NodeId(uri.getPath().substring(1));
         MockClientHttpRequest request = new MockClientHttpRequest(method, uri) {
             @Override
             protected ClientHttpResponse executeInternal() {
                 String key = getHeaders().getFirst("Idempotency-Key");
-                return new MockClientHttpResponse(new byte[0], hookFails.orElseGet(() -> restart(id, key)));
+                return new MockClientHttpResponse(new byte[0], hookFailureStatus.orElseGet(() -> restart(id, key)));
             }
         };
         return request;
     }
 
     private HttpStatus restart(NodeId id, @Nullable String key) {
-        if (restartsUnderKey.putIfAbsent(Objects.requireNonNull(key), id) == null) {
+        if (restartsByKey.putIfAbsent(Objects.requireNonNull(key), id) == null) {
             restarted.add(id);
-            machine(id).oldProcessEnds = Optional.of(time.instant().plus(hookDelay));
+            process(id).oldProcessExitsAt = Optional.of(time.instant().plus(hookDelay));
         }
-        endOldProcesses();
-        return machine(id).oldProcessEnds.isPresent() ? HttpStatus.ACCEPTED : HttpStatus.OK;
+        stopOldProcesses();
+        return process(id).oldProcessExitsAt.isPresent() ? HttpStatus.ACCEPTED : HttpStatus.OK;
     }
 
-    private void endOldProcesses() {
-        machines.forEach((id, machine) -> {
-            if (machine.oldProcessEnds
+    private void stopOldProcesses() {
+        processes.forEach((id, process) -> {
+            if (process.oldProcessExitsAt
                     .filter(end -> !time.instant().isBefore(end))
                     .isPresent()) {
-                if (adminState(id) != AdminState.MAINTENANCE || machine.outstanding > 0) {
-                    throw new AssertionError(id + " is restarted while it may have requests");
+                if (adminState(id) != AdminState.MAINTENANCE || process.outstanding > 0) {
+                    throw new AssertionError(id + " was restarted while it may have had requests");
                 }
-                machine.oldProcessEnds = Optional.empty();
-                machine.upFrom = machine.broken ? Instant.MAX : time.instant().plus(BOOT_TIME);
+                process.oldProcessExitsAt = Optional.empty();
+                process.upFrom =
+                        process.failsToBoot ? Instant.MAX : time.instant().plus(BOOT_TIME);
             }
         });
     }
@@ -443,8 +460,8 @@ public final class SimulatedCluster {
         return store.read(view -> view.node(id)).orElseThrow().adminState();
     }
 
-    private static void requireHere(boolean here) {
-        if (!here) {
+    private static void requireReachable(boolean reachable) {
+        if (!reachable) {
             throw new ResourceAccessException("connection refused");
         }
     }

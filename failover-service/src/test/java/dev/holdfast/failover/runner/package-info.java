@@ -1,4 +1,4 @@
-/** Tests of the runner, in a simulated cluster on virtual time. */
+/** Tests of the operation reconciler in a simulated cluster on virtual time. */
 @NullMarked
 package dev.holdfast.failover.runner;
 

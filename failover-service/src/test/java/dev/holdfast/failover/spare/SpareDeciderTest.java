@@ -2,8 +2,8 @@ package dev.holdfast.failover.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.spare.SpareSnapshot.ManagedService;
 import dev.holdfast.failover.spare.SpareSnapshot.Member;
-import dev.holdfast.failover.spare.SpareSnapshot.Service;
 import dev.holdfast.failover.spare.SpareSnapshot.State;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterSpares;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class SpareDeciderTest {
 
-    private static final Duration STABILISATION = Duration.ofMinutes(1);
+    private static final Duration STABILIZATION = Duration.ofMinutes(1);
 
     private Instant now = Instant.parse("2026-01-02T03:04:05Z");
     private final Map<String, Member> members = new TreeMap<>();
@@ -49,7 +49,7 @@ class SpareDeciderTest {
     }
 
     private Member member(String id, int priority, boolean spare, State state) {
-        return new Member(new NodeId(id), priority, spare, state, since(state), true, state == State.AWAY);
+        return new Member(new NodeId(id), priority, spare, state, since(state), true, state == State.UNAVAILABLE);
     }
 
     private Optional<Instant> since(State state) {
@@ -58,7 +58,7 @@ class SpareDeciderTest {
 
     private SpareDecision decide() {
         SpareDecision decision = SpareDecider.decide(new SpareSnapshot(
-                now, required, STABILISATION, List.copyOf(members.values()), stored, paused, Service.NONE));
+                now, required, STABILIZATION, List.copyOf(members.values()), stored, paused, ManagedService.NONE));
         stored = decision.next();
         return decision;
     }
@@ -74,34 +74,34 @@ class SpareDeciderTest {
     }
 
     @Test
-    void sparesRestWhileNobodyIsLacking() {
-        assertThat(decide().changes()).isFalse();
+    void sparesStayInactiveWithoutShortfall() {
+        assertThat(decide().hasChanges()).isFalse();
         assertThat(active()).isEmpty();
     }
 
     @Test
-    void asManySparesAsNodesAreLackingTakeTrafficAtOnceTheHighestPriorityFirst() {
-        node("a", State.AWAY);
+    void activatesOneSparePerMissingNodeInPriorityOrder() {
+        node("a", State.UNAVAILABLE);
         assertThat(types(decide())).containsExactly(EventType.SPARE_ACTIVATED);
         assertThat(active()).containsExactly("t");
         assertThat(stored.epoch()).isOne();
 
-        node("b", State.AWAY);
+        node("b", State.UNAVAILABLE);
         decide();
         assertThat(active()).containsExactly("t", "s");
-        assertThat(decide().changes()).isFalse();
+        assertThat(decide().hasChanges()).isFalse();
     }
 
     @Test
-    void aSpareRestsAgainOnceTheNodeThatCameBackHasBeenHealthyForAWhile() {
-        node("a", State.AWAY);
+    void releasesSpareAfterStabilizationPeriod() {
+        node("a", State.UNAVAILABLE);
         decide();
         now = now.plus(Duration.ofMinutes(10));
         node("a", State.SERVING);
-        assertThat(decide().changes()).isFalse();
+        assertThat(decide().hasChanges()).isFalse();
 
-        now = now.plus(STABILISATION).minusMillis(1);
-        assertThat(decide().changes()).isFalse();
+        now = now.plus(STABILIZATION).minusMillis(1);
+        assertThat(decide().hasChanges()).isFalse();
         now = now.plusMillis(1);
         assertThat(types(decide())).containsExactly(EventType.SPARE_RELEASED);
         assertThat(active()).isEmpty();
@@ -109,27 +109,27 @@ class SpareDeciderTest {
     }
 
     @Test
-    void aNodeThatFailsAgainMeanwhileKeepsItsSpare() {
-        node("a", State.AWAY);
+    void keepsSpareWhenNodeFailsAgainDuringStabilization() {
+        node("a", State.UNAVAILABLE);
         decide();
         node("a", State.SERVING);
         decide();
-        now = now.plus(STABILISATION.dividedBy(2));
-        node("a", State.AWAY);
-        assertThat(decide().changes()).isFalse();
+        now = now.plus(STABILIZATION.dividedBy(2));
+        node("a", State.UNAVAILABLE);
+        assertThat(decide().hasChanges()).isFalse();
         assertThat(active()).containsExactly("t");
     }
 
     @Test
-    void aSpareThatFailsItselfIsReplacedAndLeavesOnlyThen() {
-        node("a", State.AWAY);
+    void releasesFailedSpareOnlyAfterReplacingIt() {
+        node("a", State.UNAVAILABLE);
         decide();
-        spare("s", 100, State.AWAY);
-        spare("t", 200, State.AWAY);
+        spare("s", 100, State.UNAVAILABLE);
+        spare("t", 200, State.UNAVAILABLE);
         assertThat(types(decide())).containsExactly(EventType.SPARES_EXHAUSTED);
         assertThat(active()).containsExactly("t");
-        assertThat(stored.lacking()).isOne();
-        assertThat(decide().changes()).isFalse();
+        assertThat(stored.shortfall()).isOne();
+        assertThat(decide().hasChanges()).isFalse();
 
         spare("s", 100, State.SERVING);
         assertThat(types(decide()))
@@ -138,11 +138,11 @@ class SpareDeciderTest {
     }
 
     @Test
-    void fewerMayBeRequiredThanThereAre() {
+    void activatesSpareOnlyBelowRequiredCount() {
         required = 2;
-        node("a", State.AWAY);
-        assertThat(decide().changes()).isFalse();
-        node("b", State.AWAY);
+        node("a", State.UNAVAILABLE);
+        assertThat(decide().hasChanges()).isFalse();
+        node("b", State.UNAVAILABLE);
         decide();
         assertThat(active()).containsExactly("t");
     }
@@ -151,31 +151,31 @@ class SpareDeciderTest {
     @EnumSource(
             value = State.class,
             names = {"JOINING", "SERVING"})
-    void aNodeThatHasNotBeenFoundUnhealthyCallsForNoSpare(State state) {
+    void doesNotReplaceJoiningOrServingNode(State state) {
         node("a", state);
-        assertThat(decide().changes()).isFalse();
+        assertThat(decide().hasChanges()).isFalse();
     }
 
     @Test
-    void aSpareThatIsNotHealthyIsNotActivated() {
+    void doesNotActivateUnhealthySpare() {
         spare("t", 200, State.JOINING);
-        node("a", State.AWAY);
+        node("a", State.UNAVAILABLE);
         decide();
         assertThat(active()).containsExactly("s");
     }
 
     @Test
-    void nothingBeginsByItselfWhilePaused() {
+    void doesNotActivateSparesWhilePaused() {
         paused = true;
-        node("a", State.AWAY);
-        assertThat(decide().changes()).isFalse();
+        node("a", State.UNAVAILABLE);
+        assertThat(decide().hasChanges()).isFalse();
         paused = false;
-        assertThat(decide().changes()).isTrue();
+        assertThat(decide().hasChanges()).isTrue();
     }
 
     @Test
-    void aSpareThatIsNotDeclaredAnyMoreIsForgotten() {
-        node("a", State.AWAY);
+    void releasesSpareThatIsNoLongerDeclared() {
+        node("a", State.UNAVAILABLE);
         decide();
         members.remove("t");
         node("t", State.SERVING);
@@ -185,34 +185,35 @@ class SpareDeciderTest {
     }
 
     @Test
-    void whateverHappensTheClusterHasAllItCanHaveAndSettles() {
+    void maximizesCapacityAndConvergesUnderRandomChanges() {
         Random random = new Random(20_260_102);
         for (int step = 0; step < 20_000; step++) {
             now = now.plusSeconds(random.nextInt(40));
             String id = new ArrayList<>(members.keySet()).get(random.nextInt(members.size()));
             Member before = members.get(id);
-            State state = List.of(State.SERVING, State.JOINING, State.AWAY).get(random.nextInt(3));
+            State state =
+                    List.of(State.SERVING, State.JOINING, State.UNAVAILABLE).get(random.nextInt(3));
             if (before != null && before.state() != state) {
                 members.put(id, member(id, before.priority(), before.spare(), state));
             }
             long epoch = stored.epoch();
             SpareDecision decision = decide();
 
-            long away = members.values().stream()
-                    .filter(member -> !member.spare() && member.state() == State.AWAY)
+            long unavailable = members.values().stream()
+                    .filter(member -> !member.spare() && member.state() == State.UNAVAILABLE)
                     .count();
-            long able = members.values().stream()
+            long availableSpares = members.values().stream()
                     .filter(member -> member.spare() && member.isServing())
                     .count();
             long serving = members.values().stream()
                     .filter(member -> member.spare() && member.isServing() && stored.isActive(member.id()))
                     .count();
-            assertThat(serving).as("step %d", step).isGreaterThanOrEqualTo(Math.min(away, able));
-            assertThat(stored.lacking()).as("step %d", step).isEqualTo((int) Math.max(0, away - serving));
+            assertThat(serving).as("step %d", step).isGreaterThanOrEqualTo(Math.min(unavailable, availableSpares));
+            assertThat(stored.shortfall()).as("step %d", step).isEqualTo((int) Math.max(0, unavailable - serving));
             assertThat(stored.active()).doesNotHaveDuplicates();
             assertThat(stored.epoch()).isGreaterThanOrEqualTo(epoch);
-            assertThat(decision.changes() || stored.epoch() == epoch).isTrue();
-            assertThat(decide().changes()).as("step %d", step).isFalse();
+            assertThat(decision.hasChanges() || stored.epoch() == epoch).isTrue();
+            assertThat(decide().hasChanges()).as("step %d", step).isFalse();
         }
     }
 }

@@ -3,20 +3,20 @@ package dev.holdfast.failover.spare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.holdfast.failover.spare.SpareSnapshot.ManagedService;
 import dev.holdfast.failover.spare.SpareSnapshot.Member;
-import dev.holdfast.failover.spare.SpareSnapshot.Question;
-import dev.holdfast.failover.spare.SpareSnapshot.Service;
+import dev.holdfast.failover.spare.SpareSnapshot.PendingRequest;
 import dev.holdfast.failover.spare.SpareSnapshot.State;
-import dev.holdfast.failover.webhook.HookAction;
-import dev.holdfast.failover.webhook.ServiceCalls.Answer;
+import dev.holdfast.failover.webhook.WebhookAction;
+import dev.holdfast.failover.webhook.WebhookClient.Response;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.replication.Handover;
-import dev.holdfast.model.replication.SpareWork;
-import dev.holdfast.model.replication.SpareWork.Step;
-import dev.holdfast.model.replication.SpareWork.Takeover;
+import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.replication.PendingSpareWork.Step;
+import dev.holdfast.model.replication.PendingSpareWork.Takeover;
 import dev.holdfast.model.replication.WebhookSettings;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
@@ -33,10 +33,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What is decided where webhooks activate spares. Nodes a and b serve, s and t are spares, and t comes first. */
+/**
+ * Tests the decisions for webhook-activated spares. Nodes a and b serve, s and t are spares, and t has the higher
+ * priority.
+ */
 class TakeoverTest {
 
-    private static final Duration STABILISATION = Duration.ofMinutes(1);
+    private static final Duration STABILIZATION = Duration.ofMinutes(1);
     private static final Duration DRAIN = Duration.ofSeconds(30);
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
@@ -45,16 +48,16 @@ class TakeoverTest {
 
     private Instant now = Instant.parse("2026-01-02T03:04:05Z");
     private final Map<NodeId, Member> members = new TreeMap<>();
-    private final Map<Question, Answer> answers = new HashMap<>();
+    private final Map<PendingRequest, Response> responses = new HashMap<>();
     private ClusterSpares stored = ClusterSpares.none(new ClusterId("shop"));
     private WebhookSettings webhook = settings(true, true);
     private boolean paused;
 
     TakeoverTest() {
         for (NodeId node : List.of(A, B, S, T)) {
-            come(node);
+            markServing(node);
         }
-        pass(Duration.ofHours(1));
+        advance(Duration.ofHours(1));
     }
 
     private static WebhookSettings settings(boolean fence, boolean verify) {
@@ -76,7 +79,7 @@ class TakeoverTest {
                 name, "http://pager/", when, Duration.ofSeconds(1), FailoverHook.OnFailure.CONTINUE, Optional.empty());
     }
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         now = now.plus(time);
     }
 
@@ -94,32 +97,32 @@ class TakeoverTest {
                         unhealthy));
     }
 
-    private void come(NodeId node) {
+    private void markServing(NodeId node) {
         put(node, State.SERVING, true, false);
     }
 
-    private void lose(NodeId node) {
-        put(node, State.AWAY, true, true);
+    private void markFailed(NodeId node) {
+        put(node, State.UNAVAILABLE, true, true);
     }
 
-    private void withdraw(NodeId node) {
-        put(node, State.AWAY, false, true);
+    private void markOutOfService(NodeId node) {
+        put(node, State.UNAVAILABLE, false, true);
     }
 
-    /** The node is healthy, and gets no traffic because its region is off. */
-    private void cutOff(NodeId node) {
-        put(node, State.AWAY, true, false);
+    /** The node is healthy, but receives no traffic because its region is off. */
+    private void markRegionOff(NodeId node) {
+        put(node, State.UNAVAILABLE, true, false);
     }
 
     private SpareSnapshot snapshot() {
         return new SpareSnapshot(
                 now,
                 2,
-                STABILISATION,
+                STABILIZATION,
                 List.copyOf(members.values()),
                 stored,
                 paused,
-                new Service(Optional.of(webhook), DRAIN, answers));
+                new ManagedService(Optional.of(webhook), DRAIN, responses));
     }
 
     private List<EventType> decide() {
@@ -128,25 +131,27 @@ class TakeoverTest {
         return decision.events().stream().map(SpareDecision.Event::type).toList();
     }
 
-    /** What the service is asked, as {@code action node}. */
-    private List<String> asked() {
-        return snapshot().questions().stream()
-                .map(question -> question.action() + " " + question.node())
+    /** Returns the pending requests as {@code action node}. */
+    private List<String> pendingRequests() {
+        return snapshot().pendingRequests().stream()
+                .map(request -> request.action() + " " + request.node())
                 .toList();
     }
 
-    /** All that is asked now has come about, or hasn't. */
-    private void answer(boolean done) {
-        snapshot().questions().forEach(question -> answers.put(question, new Answer(done, done ? "200" : "503")));
+    /** Responds to all pending requests with success or failure. */
+    private void respond(boolean done) {
+        snapshot()
+                .pendingRequests()
+                .forEach(request -> responses.put(request, new Response(done, done ? "200" : "503")));
     }
 
-    private List<EventType> done() {
-        answer(true);
+    private List<EventType> completeRequests() {
+        respond(true);
         return decide();
     }
 
     private List<String> hooks() {
-        return stored.work().hooks().stream()
+        return stored.pendingWork().hooks().stream()
                 .map(run -> run.hook() + " " + run.outcome())
                 .toList();
     }
@@ -156,297 +161,304 @@ class TakeoverTest {
     }
 
     @Test
-    void aSpareRestsUntilTheLostNodeIsFencedAndItIsPromotedAndVerified() {
-        lose(A);
+    void activatesSpareOnlyAfterFencePromoteAndVerify() {
+        markFailed(A);
         assertThat(decide()).containsExactly(EventType.FAILOVER_STARTED);
-        assertThat(asked()).containsExactly("FENCE a");
-        assertThat(hooks()).containsExactly("before BEGUN");
+        assertThat(pendingRequests()).containsExactly("FENCE a");
+        assertThat(hooks()).containsExactly("before STARTED");
         assertThat(decide()).isEmpty();
 
-        assertThat(done()).containsExactly(EventType.FAILOVER_PROMOTING);
-        assertThat(asked()).containsExactly("PROMOTE t");
-        assertThat(done()).containsExactly(EventType.FAILOVER_VERIFYING);
-        assertThat(asked()).containsExactly("VERIFY t");
+        assertThat(completeRequests()).containsExactly(EventType.FAILOVER_PROMOTING);
+        assertThat(pendingRequests()).containsExactly("PROMOTE t");
+        assertThat(completeRequests()).containsExactly(EventType.FAILOVER_VERIFYING);
+        assertThat(pendingRequests()).containsExactly("VERIFY t");
         assertThat(active()).isEmpty();
 
-        assertThat(done()).containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED);
+        assertThat(completeRequests()).containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED);
         assertThat(active()).containsExactly(T);
-        assertThat(hooks()).containsExactly("before BEGUN", "after COMPLETED");
-        assertThat(stored.work().hooks()).allSatisfy(run -> {
+        assertThat(hooks()).containsExactly("before STARTED", "after COMPLETED");
+        assertThat(stored.pendingWork().hooks()).allSatisfy(run -> {
             assertThat(run.failover()).isEqualTo("shop-failover-1");
-            assertThat(run.kind()).isEqualTo(Handover.Kind.SPARE_ACTIVATION);
+            assertThat(run.kind()).isEqualTo(ActiveFailover.Kind.SPARE_ACTIVATION);
             assertThat(run.from()).contains(A);
             assertThat(run.to()).contains(T);
         });
     }
 
     @Test
-    void whatNoHookIsDeclaredForIsNotWaitedFor() {
+    void skipsStepsWithoutHook() {
         webhook = settings(false, false);
-        lose(A);
+        markFailed(A);
         assertThat(decide()).containsExactly(EventType.FAILOVER_STARTED, EventType.FAILOVER_PROMOTING);
-        assertThat(asked()).containsExactly("PROMOTE t");
-        assertThat(done())
+        assertThat(pendingRequests()).containsExactly("PROMOTE t");
+        assertThat(completeRequests())
                 .containsExactly(EventType.FAILOVER_VERIFYING, EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED);
-        assertThat(asked()).isEmpty();
+        assertThat(pendingRequests()).isEmpty();
     }
 
     @Test
-    void whomAnOperatorTookOutOfServiceIsReplacedWithoutAFence() {
-        withdraw(A);
+    void replacesDisabledNodeWithoutFencing() {
+        markOutOfService(A);
         decide();
-        assertThat(asked()).containsExactly("PROMOTE t");
+        assertThat(pendingRequests()).containsExactly("PROMOTE t");
     }
 
     @Test
-    void whoIsHealthyWhereARegionIsOffIsReplacedWithoutAFenceUnlessOneWasOwed() {
-        cutOff(A);
+    void replacesHealthyNodeInOffRegionWithoutFencingUnlessFenceIsPending() {
+        markRegionOff(A);
         decide();
-        assertThat(asked()).containsExactly("PROMOTE t");
+        assertThat(pendingRequests()).containsExactly("PROMOTE t");
 
-        lose(B);
+        markFailed(B);
         decide();
-        answer(false);
-        cutOff(B);
+        respond(false);
+        markRegionOff(B);
         assertThat(decide()).isEmpty();
-        assertThat(asked()).containsExactly("PROMOTE t", "FENCE b");
+        assertThat(pendingRequests()).containsExactly("PROMOTE t", "FENCE b");
     }
 
     @Test
-    void withoutTheWordOfTheFenceNobodyIsPromotedUnlessAnOperatorTakesTheNodeOutOfService() {
-        lose(A);
+    void blocksPromotionUntilNodeIsFencedOrDisabled() {
+        markFailed(A);
         decide();
-        pass(webhook.timing().fence().minusMillis(1));
-        answer(false);
+        advance(webhook.timing().fence().minusMillis(1));
+        respond(false);
         assertThat(decide()).isEmpty();
-        pass(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(decide()).containsExactly(EventType.FAILOVER_BLOCKED, EventType.SPARES_EXHAUSTED);
-        assertThat(stored.work().takeovers())
+        assertThat(stored.pendingWork().takeovers())
                 .singleElement()
                 .extracting(Takeover::blocked)
                 .isEqualTo(Optional.of("FENCE of a: 503"));
-        assertThat(stored.lacking()).isOne();
-        pass(Duration.ofHours(1));
+        assertThat(stored.shortfall()).isOne();
+        advance(Duration.ofHours(1));
         assertThat(decide()).isEmpty();
-        assertThat(asked()).containsExactly("FENCE a");
+        assertThat(pendingRequests()).containsExactly("FENCE a");
 
-        withdraw(A);
+        markOutOfService(A);
         assertThat(decide()).containsExactly(EventType.FAILOVER_PROMOTING, EventType.SPARES_SUFFICIENT);
-        assertThat(asked()).containsExactly("PROMOTE t");
+        assertThat(pendingRequests()).containsExactly("PROMOTE t");
     }
 
     @Test
-    void whenASpareCannotBePromotedInTimeAnotherIsCalledAndWhoeverServesFirstStays() {
-        lose(A);
+    void startsSecondSpareAfterPromotionTimeoutAndKeepsFirstToServe() {
+        markFailed(A);
         decide();
-        done();
-        answer(false);
-        pass(webhook.timing().promote());
+        completeRequests();
+        respond(false);
+        advance(webhook.timing().promote());
         assertThat(decide()).containsExactly(EventType.FAILOVER_BLOCKED, EventType.FAILOVER_STARTED);
-        assertThat(asked()).containsExactly("PROMOTE t", "FENCE a");
-        assertThat(stored.lacking()).isZero();
+        assertThat(pendingRequests()).containsExactly("PROMOTE t", "FENCE a");
+        assertThat(stored.shortfall()).isZero();
 
-        answers.put(new Question(A, HookAction.FENCE, 2), new Answer(true, "200"));
+        responses.put(new PendingRequest(A, WebhookAction.FENCE, 2), new Response(true, "200"));
         decide();
-        answers.put(new Question(S, HookAction.PROMOTE, 2), new Answer(true, "200"));
+        responses.put(new PendingRequest(S, WebhookAction.PROMOTE, 2), new Response(true, "200"));
         decide();
-        answers.put(new Question(S, HookAction.VERIFY, 2), new Answer(true, "200"));
+        responses.put(new PendingRequest(S, WebhookAction.VERIFY, 2), new Response(true, "200"));
         assertThat(decide())
-                .containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED, EventType.FAILOVER_GIVEN_UP);
+                .containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED, EventType.FAILOVER_ABORTED);
         assertThat(active()).containsExactly(S);
-        assertThat(asked()).containsExactlyInAnyOrder("REJOIN a", "REJOIN t");
-        assertThat(hooks()).contains("after COMPLETED", "after GIVEN_UP");
+        assertThat(pendingRequests()).containsExactlyInAnyOrder("REJOIN a", "REJOIN t");
+        assertThat(hooks()).contains("after COMPLETED", "after ABORTED");
     }
 
     @Test
-    void aSpareThatIsLostBeforeItIsPromotedIsReplacedAtOnce() {
-        lose(A);
+    void immediatelyReplacesSpareThatFailsBeforePromotion() {
+        markFailed(A);
         decide();
-        lose(T);
-        assertThat(decide()).containsExactly(EventType.FAILOVER_GIVEN_UP, EventType.FAILOVER_STARTED);
-        assertThat(stored.work().takeovers()).extracting(Takeover::spare).containsExactly(S);
+        markFailed(T);
+        assertThat(decide()).containsExactly(EventType.FAILOVER_ABORTED, EventType.FAILOVER_STARTED);
+        assertThat(stored.pendingWork().takeovers()).extracting(Takeover::spare).containsExactly(S);
     }
 
     @Test
-    void anActiveSpareThatIsLostIsFencedForTheNextWhichStandsInForTheSameNode() {
+    void fencesFailedActiveSpareAndNextSpareReplacesOriginalNode() {
         replace(A);
-        lose(T);
+        markFailed(T);
         assertThat(decide()).containsExactly(EventType.FAILOVER_STARTED);
-        assertThat(asked()).containsExactly("FENCE t");
-        lose(B);
-        lose(S);
-        assertThat(decide()).containsExactly(EventType.FAILOVER_GIVEN_UP, EventType.SPARES_EXHAUSTED);
-        assertThat(asked()).containsExactly("REJOIN t");
-        come(S);
+        assertThat(pendingRequests()).containsExactly("FENCE t");
+        markFailed(B);
+        markFailed(S);
+        assertThat(decide()).containsExactly(EventType.FAILOVER_ABORTED, EventType.SPARES_EXHAUSTED);
+        assertThat(pendingRequests()).containsExactly("REJOIN t");
+        markServing(S);
         decide();
-        assertThat(asked()).containsExactly("FENCE t");
+        assertThat(pendingRequests()).containsExactly("FENCE t");
 
-        done();
-        done();
-        assertThat(done()).containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED);
+        completeRequests();
+        completeRequests();
+        assertThat(completeRequests()).containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED);
         assertThat(stored.active())
-                .extracting(ClusterSpares.Activation::spare, ClusterSpares.Activation::lost)
+                .extracting(ClusterSpares.Activation::spare, ClusterSpares.Activation::replacedNode)
                 .containsExactly(tuple(T, Optional.of(A)), tuple(S, Optional.of(A)));
     }
 
     @Test
-    void aNodeThatIsBackBeforeItWasReplacedIsToldThatItMayServe() {
-        lose(A);
+    void rejoinsNodeThatRecoversBeforeReplacement() {
+        markFailed(A);
         decide();
-        come(A);
-        assertThat(decide()).containsExactly(EventType.FAILOVER_GIVEN_UP);
-        // The fence may have had its way although nobody has heard of it.
-        assertThat(asked()).containsExactly("REJOIN a");
-        assertThat(done()).containsExactly(EventType.NODE_REJOINED);
-        assertThat(stored.work().takeovers()).isEmpty();
-        assertThat(asked()).isEmpty();
+        markServing(A);
+        assertThat(decide()).containsExactly(EventType.FAILOVER_ABORTED);
+        // The fence may have taken effect even though no response was received.
+        assertThat(pendingRequests()).containsExactly("REJOIN a");
+        assertThat(completeRequests()).containsExactly(EventType.NODE_REJOINED);
+        assertThat(stored.pendingWork().takeovers()).isEmpty();
+        assertThat(pendingRequests()).isEmpty();
     }
 
     @Test
-    void eachLostNodeIsFencedForTheSpareThatTakesItsPlace() {
-        lose(A);
-        lose(B);
+    void fencesEachFailedNodeInItsOwnTakeover() {
+        markFailed(A);
+        markFailed(B);
         decide();
-        assertThat(asked()).containsExactly("FENCE a", "FENCE b");
-        assertThat(stored.work().takeovers()).extracting(Takeover::epoch).containsExactly(1L, 2L);
+        assertThat(pendingRequests()).containsExactly("FENCE a", "FENCE b");
+        assertThat(stored.pendingWork().takeovers()).extracting(Takeover::epoch).containsExactly(1L, 2L);
     }
 
     @Test
-    void aFencedNodeComesBackOnceTheSpareHasItsPlaceAndNobodyHoldsItInMaintenance() {
-        lose(A);
+    void rejoinsFencedNodeAfterTakeoverUnlessInMaintenance() {
+        markFailed(A);
         decide();
-        done();
-        assertThat(asked()).containsExactly("PROMOTE t");
-        done();
-        done();
-        assertThat(asked()).containsExactly("REJOIN a");
-        withdraw(A);
-        assertThat(asked()).isEmpty();
-        lose(A);
-        assertThat(done()).containsExactly(EventType.NODE_REJOINED);
+        completeRequests();
+        assertThat(pendingRequests()).containsExactly("PROMOTE t");
+        completeRequests();
+        completeRequests();
+        assertThat(pendingRequests()).containsExactly("REJOIN a");
+        markOutOfService(A);
+        assertThat(pendingRequests()).isEmpty();
+        markFailed(A);
+        assertThat(completeRequests()).containsExactly(EventType.NODE_REJOINED);
         assertThat(active()).containsExactly(T);
     }
 
     @Test
-    void aFencedNodeMayAlsoComeBackWhenNoSpareCanTakeItsPlace() {
-        lose(S);
-        lose(A);
+    void rejoinsFencedNodeWhenNoSpareCanReplaceIt() {
+        markFailed(S);
+        markFailed(A);
         decide();
-        done();
-        answer(false);
-        pass(webhook.timing().promote());
+        completeRequests();
+        respond(false);
+        advance(webhook.timing().promote());
         decide();
-        assertThat(asked()).containsExactly("PROMOTE t", "REJOIN a");
-        come(A);
-        assertThat(decide()).contains(EventType.FAILOVER_GIVEN_UP, EventType.SPARES_SUFFICIENT);
+        assertThat(pendingRequests()).containsExactly("PROMOTE t", "REJOIN a");
+        markServing(A);
+        assertThat(decide()).contains(EventType.FAILOVER_ABORTED, EventType.SPARES_SUFFICIENT);
     }
 
     @Test
-    void aFencedNodeThatIsDeletedIsToldToComeBackWhenItIsDeclaredAgainWithinAWeek() {
-        lose(A);
+    void rejoinsDeletedFencedNodeIfRedeclaredWithinWeek() {
+        markFailed(A);
         decide();
-        done();
-        done();
-        done();
+        completeRequests();
+        completeRequests();
+        completeRequests();
         members.remove(A);
         assertThat(decide()).isEmpty();
-        assertThat(asked()).isEmpty();
-        lose(A);
-        assertThat(asked()).containsExactly("REJOIN a");
+        assertThat(pendingRequests()).isEmpty();
+        markFailed(A);
+        assertThat(pendingRequests()).containsExactly("REJOIN a");
 
         members.remove(A);
-        pass(Duration.ofDays(7));
+        advance(Duration.ofDays(7));
         assertThat(decide()).containsExactly(EventType.NODE_REJOINED);
-        assertThat(stored.work().rejoining()).isEmpty();
+        assertThat(stored.pendingWork().rejoining()).isEmpty();
     }
 
     @Test
-    void thereIsNothingToTellWhoIsGone() {
-        stored = stored.withWork(new SpareWork(List.of(), List.of(new SpareWork.Rejoin(A, 1, now)), List.of()));
+    void hasNoWorkForDeletedNode() {
+        stored = stored.withPendingWork(
+                new PendingSpareWork(List.of(), List.of(new PendingSpareWork.Rejoin(A, 1, now)), List.of()));
         assertThat(snapshot().hasWork()).isTrue();
         members.remove(A);
         assertThat(snapshot().hasWork()).isFalse();
     }
 
     @Test
-    void aSpareIsTakenBackOnlyWhenItHasFinishedItsRequestsAndNotWhenItIsNeededAgain() {
+    void rejoinsReleasedSpareAfterDrainUnlessNeededAgain() {
         replace(A);
-        come(A);
-        pass(STABILISATION);
+        markServing(A);
+        advance(STABILIZATION);
         assertThat(decide()).containsExactly(EventType.SPARE_RELEASED);
         assertThat(active()).isEmpty();
-        pass(DRAIN.minusMillis(1));
-        assertThat(asked()).isEmpty();
-        pass(Duration.ofMillis(1));
-        assertThat(asked()).containsExactly("REJOIN t");
+        advance(DRAIN.minusMillis(1));
+        assertThat(pendingRequests()).isEmpty();
+        advance(Duration.ofMillis(1));
+        assertThat(pendingRequests()).containsExactly("REJOIN t");
 
-        lose(B);
+        markFailed(B);
         decide();
-        assertThat(asked()).containsExactly("FENCE b");
+        assertThat(pendingRequests()).containsExactly("FENCE b");
     }
 
-    private void replace(NodeId lost) {
-        lose(lost);
+    private void replace(NodeId replacedNode) {
+        markFailed(replacedNode);
         decide();
         for (int step = 0; step < 4; step++) {
-            done();
+            completeRequests();
         }
         assertThat(active()).containsExactly(T);
-        assertThat(stored.work().rejoining()).isEmpty();
+        assertThat(stored.pendingWork().rejoining()).isEmpty();
     }
 
     @Test
-    void whatHasBegunIsEndedAlsoWhilePausedAndNothingElseBegins() {
-        lose(A);
+    void completesRunningTakeoverButStartsNoneWhilePaused() {
+        markFailed(A);
         decide();
         paused = true;
-        lose(B);
-        assertThat(done()).containsExactly(EventType.FAILOVER_PROMOTING);
-        done();
-        assertThat(done()).containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED);
-        assertThat(stored.work().takeovers()).isEmpty();
+        markFailed(B);
+        assertThat(completeRequests()).containsExactly(EventType.FAILOVER_PROMOTING);
+        completeRequests();
+        assertThat(completeRequests()).containsExactly(EventType.SPARE_ACTIVATED, EventType.FAILOVER_COMPLETED);
+        assertThat(stored.pendingWork().takeovers()).isEmpty();
     }
 
     @Test
-    void withoutWebhooksWhatWasLeftToDoIsDone() {
-        lose(A);
+    void completesPendingWorkWhenWebhooksAreRemoved() {
+        markFailed(A);
         decide();
         SpareSnapshot known = snapshot();
         SpareDecision decision = SpareDecider.decide(new SpareSnapshot(
-                now, 2, STABILISATION, known.members(), stored, false, new Service(Optional.empty(), DRAIN, Map.of())));
+                now,
+                2,
+                STABILIZATION,
+                known.members(),
+                stored,
+                false,
+                new ManagedService(Optional.empty(), DRAIN, Map.of())));
         assertThat(decision.next().isActive(T)).isTrue();
-        assertThat(decision.next().work().takeovers()).isEmpty();
-        assertThat(decision.next().work().rejoining()).isEmpty();
+        assertThat(decision.next().pendingWork().takeovers()).isEmpty();
+        assertThat(decision.next().pendingWork().rejoining()).isEmpty();
     }
 
-    /** Nodes come and go, and the service answers when and what it likes. */
+    /** Nodes fail and recover at random, and the service responds at random. */
     @Test
-    void whateverHappensNobodyIsPromotedForANodeThatMayStillServe() {
+    void neverPromotesSpareWhileReplacedNodeMayStillServe() {
         Random random = new Random(20_260_103);
-        Set<Question> fenced = new HashSet<>();
+        Set<PendingRequest> fenced = new HashSet<>();
         for (int step = 0; step < 20_000; step++) {
-            pass(Duration.ofSeconds(random.nextInt(20)));
+            advance(Duration.ofSeconds(random.nextInt(20)));
             NodeId node = List.of(A, B, S, T).get(random.nextInt(4));
             switch (random.nextInt(8)) {
-                case 0, 1 -> lose(node);
-                case 2 -> withdraw(node);
-                case 3, 4 -> come(node);
-                case 5 -> cutOff(node);
+                case 0, 1 -> markFailed(node);
+                case 2 -> markOutOfService(node);
+                case 3, 4 -> markServing(node);
+                case 5 -> markRegionOff(node);
                 default -> {}
             }
-            List<Question> questions = new ArrayList<>(snapshot().questions());
-            if (!questions.isEmpty()) {
-                Question question = questions.get(random.nextInt(questions.size()));
+            List<PendingRequest> requests = new ArrayList<>(snapshot().pendingRequests());
+            if (!requests.isEmpty()) {
+                PendingRequest request = requests.get(random.nextInt(requests.size()));
                 boolean done = random.nextInt(3) > 0;
-                answers.put(question, new Answer(done, "so it is"));
-                if (done && question.action() == HookAction.FENCE) {
-                    fenced.add(question);
+                responses.put(request, new Response(done, "random result"));
+                if (done && request.action() == WebhookAction.FENCE) {
+                    fenced.add(request);
                 }
             }
             Set<NodeId> toFence = new HashSet<>();
-            stored.work().takeovers().stream()
+            stored.pendingWork().takeovers().stream()
                     .filter(takeover -> takeover.step() == Step.FENCING)
-                    .flatMap(takeover -> takeover.lost().stream())
+                    .flatMap(takeover -> takeover.replacedNode().stream())
                     .forEach(toFence::add);
             members.values().stream().filter(Member::unhealthy).map(Member::id).forEach(toFence::add);
             members.values().stream()
@@ -454,26 +466,28 @@ class TakeoverTest {
                     .map(Member::id)
                     .forEach(toFence::remove);
             Map<Long, Takeover> before = new HashMap<>();
-            stored.work().takeovers().forEach(takeover -> before.put(takeover.epoch(), takeover));
+            stored.pendingWork().takeovers().forEach(takeover -> before.put(takeover.epoch(), takeover));
             decide();
-            answers.clear();
+            responses.clear();
 
-            for (Takeover takeover : stored.work().takeovers()) {
-                Takeover earlier = before.getOrDefault(takeover.epoch(), takeover.in(Step.FENCING, now));
+            for (Takeover takeover : stored.pendingWork().takeovers()) {
+                Takeover earlier = before.getOrDefault(takeover.epoch(), takeover.transitionTo(Step.FENCING, now));
                 if (earlier.step() == Step.FENCING && takeover.step() != Step.FENCING) {
-                    NodeId replaced = takeover.lost().orElseThrow();
+                    NodeId replaced = takeover.replacedNode().orElseThrow();
                     assertThat(!toFence.contains(replaced)
-                                    || fenced.contains(new Question(replaced, HookAction.FENCE, takeover.epoch())))
+                                    || fenced.contains(
+                                            new PendingRequest(replaced, WebhookAction.FENCE, takeover.epoch())))
                             .as("step %d: %s", step, takeover)
                             .isTrue();
                 }
             }
-            assertThat(decide()).as("step %d settles", step).isEmpty();
-            SpareWork work = stored.work();
-            List<NodeId> called = new ArrayList<>(active());
-            work.takeovers().forEach(takeover -> called.add(takeover.spare()));
-            assertThat(called).doesNotHaveDuplicates();
-            stored = stored.withWork(new SpareWork(work.takeovers(), work.rejoining(), List.of()));
+            assertThat(decide()).as("step %d converges", step).isEmpty();
+            PendingSpareWork pendingWork = stored.pendingWork();
+            List<NodeId> assigned = new ArrayList<>(active());
+            pendingWork.takeovers().forEach(takeover -> assigned.add(takeover.spare()));
+            assertThat(assigned).doesNotHaveDuplicates();
+            stored = stored.withPendingWork(
+                    new PendingSpareWork(pendingWork.takeovers(), pendingWork.rejoining(), List.of()));
         }
     }
 }

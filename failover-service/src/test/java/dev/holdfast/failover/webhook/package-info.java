@@ -1,4 +1,4 @@
-/** Tests of clusters that are driven by webhooks. */
+/** Tests of webhook-managed clusters. */
 @NullMarked
 package dev.holdfast.failover.webhook;
 

@@ -10,65 +10,65 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** The meters of the data plane; {@code docs/metrics.md} explains each. */
+/** Data plane metrics. See {@code docs/reference/metrics.md}. */
 public final class GatewayMeters {
 
-    /** A node that no request reached: none was available, or the client left first. */
+    /** Node tag for a request that reached no node, because none was available or the client disconnected first. */
     private static final String NO_NODE = "none";
 
     private final MeterRegistry registry;
 
-    // The registry finds a meter by building and hashing its tags, which is too much for every request.
-    private final Map<RequestKind, Timer> requests = new ConcurrentHashMap<>();
+    // Cached, because a registry lookup builds and hashes the tags, which is too slow for every request.
+    private final Map<RequestKey, Timer> requests = new ConcurrentHashMap<>();
 
-    private final Map<Refusal, Counter> refusals = new ConcurrentHashMap<>();
+    private final Map<RejectionKey, Counter> rejections = new ConcurrentHashMap<>();
 
-    private record Refusal(ClusterId cluster, String reason) {}
+    private record RejectionKey(ClusterId cluster, String reason) {}
 
-    private record RequestKind(ClusterId cluster, String node, String outcome) {}
+    private record RequestKey(ClusterId cluster, String node, String outcome) {}
 
     public GatewayMeters(MeterRegistry registry) {
         this.registry = registry;
     }
 
-    /** A request has ended, with the node that answered it. */
-    public void requestEnded(ClusterId cluster, NodeId node, String outcome, long nanos) {
-        timer(new RequestKind(cluster, node.value(), outcome)).record(nanos, TimeUnit.NANOSECONDS);
+    /** Records a completed request and the node that responded. */
+    public void recordRequest(ClusterId cluster, NodeId node, String outcome, long nanos) {
+        timer(new RequestKey(cluster, node.value(), outcome)).record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** A request has ended without the answer of a node. */
-    public void requestEnded(ClusterId cluster, String outcome, long nanos) {
-        timer(new RequestKind(cluster, NO_NODE, outcome)).record(nanos, TimeUnit.NANOSECONDS);
+    /** Records a request that completed without a response from a node. */
+    public void recordRequest(ClusterId cluster, String outcome, long nanos) {
+        timer(new RequestKey(cluster, NO_NODE, outcome)).record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private Timer timer(RequestKind kind) {
-        Timer known = requests.get(kind);
-        return known != null ? known : requests.computeIfAbsent(kind, this::register);
+    private Timer timer(RequestKey key) {
+        Timer cached = requests.get(key);
+        return cached != null ? cached : requests.computeIfAbsent(key, this::register);
     }
 
-    private Timer register(RequestKind kind) {
+    private Timer register(RequestKey key) {
         return Timer.builder("holdfast.gateway.requests")
-                .description("Requests of users, to the end of the response body")
-                .tag("cluster", kind.cluster().value())
-                .tag("node", kind.node())
-                .tag("outcome", kind.outcome())
+                .description("Duration of client requests, until the end of the response body")
+                .tag("cluster", key.cluster().value())
+                .tag("node", key.node())
+                .tag("outcome", key.outcome())
                 .register(registry);
     }
 
-    /** The node is gone: its meters go as well, so that they don't pile up. */
-    public void forget(NodeId node) {
-        requests.keySet().removeIf(kind -> kind.node().equals(node.value()));
-        forget("node", node.value());
+    /** Removes the meters of a deleted node, so that they do not accumulate. */
+    public void remove(NodeId node) {
+        requests.keySet().removeIf(key -> key.node().equals(node.value()));
+        remove("node", node.value());
     }
 
-    /** The cluster is gone, and its meters with it. */
-    public void forget(ClusterId cluster) {
-        requests.keySet().removeIf(kind -> kind.cluster().equals(cluster));
-        refusals.keySet().removeIf(refusal -> refusal.cluster().equals(cluster));
-        forget("cluster", cluster.value());
+    /** Removes the meters of a deleted cluster. */
+    public void remove(ClusterId cluster) {
+        requests.keySet().removeIf(key -> key.cluster().equals(cluster));
+        rejections.keySet().removeIf(rejection -> rejection.cluster().equals(cluster));
+        remove("cluster", cluster.value());
     }
 
-    private void forget(String tag, String value) {
+    private void remove(String tag, String value) {
         for (Meter meter : registry.getMeters()) {
             Meter.Id id = meter.getId();
             if (id.getName().startsWith("holdfast.gateway.") && value.equals(id.getTag(tag))) {
@@ -77,9 +77,9 @@ public final class GatewayMeters {
         }
     }
 
-    public void tryFailed(ClusterId cluster, NodeId node, String failure) {
+    public void recordAttemptFailure(ClusterId cluster, NodeId node, String failure) {
         Counter.builder("holdfast.gateway.failures")
-                .description("Tries that failed, by the way they failed")
+                .description("Failed attempts, by failure type")
                 .tag("cluster", cluster.value())
                 .tag("node", node.value())
                 .tag("failure", failure)
@@ -87,46 +87,47 @@ public final class GatewayMeters {
                 .increment();
     }
 
-    public void retried(ClusterId cluster, String failure) {
+    public void recordRetry(ClusterId cluster, String failure) {
         Counter.builder("holdfast.gateway.retries")
-                .description("Requests sent to another node, by what failed before")
+                .description("Requests retried on another node, by failure type of the previous attempt")
                 .tag("cluster", cluster.value())
                 .tag("failure", failure)
                 .register(registry)
                 .increment();
     }
 
-    public void retryBudgetExhausted(ClusterId cluster) {
+    public void recordRetryBudgetExhausted(ClusterId cluster) {
         Counter.builder("holdfast.gateway.retry.budget.exhausted")
-                .description("Retries not made because the cluster's budget was used up")
+                .description("Retries skipped because the retry budget of the cluster was exhausted")
                 .tag("cluster", cluster.value())
                 .register(registry)
                 .increment();
     }
 
-    public void ejected(ClusterId cluster, NodeId node) {
+    public void recordEjection(ClusterId cluster, NodeId node) {
         Counter.builder("holdfast.gateway.ejections")
-                .description("Ejections of a node on what this gateway saw")
+                .description("Node ejections by outlier detection on this gateway")
                 .tag("cluster", cluster.value())
                 .tag("node", node.value())
                 .register(registry)
                 .increment();
     }
 
-    public void refused(ClusterId cluster, String reason) {
-        refusals.computeIfAbsent(
-                        new Refusal(cluster, reason),
-                        refusal -> Counter.builder("holdfast.gateway.refusals")
-                                .description("Requests refused because they would have been too many, by the limit")
+    public void recordRejection(ClusterId cluster, String reason) {
+        rejections
+                .computeIfAbsent(
+                        new RejectionKey(cluster, reason),
+                        rejection -> Counter.builder("holdfast.gateway.rejections")
+                                .description("Requests rejected because a limit was exceeded, by reason")
                                 .tag("cluster", cluster.value())
                                 .tag("reason", reason)
                                 .register(registry))
                 .increment();
     }
 
-    public void pickedInPanic(ClusterId cluster) {
+    public void recordPanicPick(ClusterId cluster) {
         Counter.builder("holdfast.gateway.panic.picks")
-                .description("Nodes picked while too few were available, healthy or not")
+                .description("Nodes selected in panic mode, regardless of health")
                 .tag("cluster", cluster.value())
                 .register(registry)
                 .increment();

@@ -10,31 +10,31 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What this gateway does with nodes and has seen of them. Never blocks; may be asked from any thread. */
+/** Per-node routing state and traffic statistics of this gateway. Thread-safe and non-blocking. */
 public interface NodeActivity {
 
-    /** The revision of the routing table in force; {@link Revision#NONE} while there is none. */
+    /** Returns the revision of the current routing table, or {@link Revision#NONE} if there is none. */
     Revision tableRevision();
 
     /**
-     * What the gateway does with the node; also answers for nodes it doesn't know. Once the table it names takes a node
-     * out of traffic, its {@code outstanding} and its {@code connections} only fall.
+     * Returns the routing state of a node, which may be unknown to the gateway. Once the reported table revision takes
+     * the node out of service, {@code outstanding} and {@code connections} can only decrease.
      */
-    GatewayNodeView of(NodeId node);
+    GatewayNodeView nodeView(NodeId node);
 
-    /** What the gateway has led to each node of the cluster; nothing for one that it doesn't know. */
-    List<NodeTrafficView> ofCluster(ClusterId cluster);
+    /** Returns the traffic forwarded to each node of the cluster, or an empty list for an unknown cluster. */
+    List<NodeTrafficView> trafficByNode(ClusterId cluster);
 
-    /** What the gateway has led to clusters in each region, by cluster and region. */
-    List<GatewayTrafficView.Led> ofRegions();
+    /** Returns the forwarded traffic by cluster and region. */
+    List<GatewayTrafficView.Forwarded> trafficByRegion();
 
-    /** The last failure this gateway saw of the node since it started. */
-    Optional<SeenFailure> lastFailure(NodeId node);
+    /** Returns the last failure of the node that this gateway has observed since startup. */
+    Optional<ObservedFailure> lastFailure(NodeId node);
 
     /**
-     * A try that failed.
+     * A failed attempt.
      *
-     * @param kind in a word, such as {@code refused}, {@code reset}, {@code timeout} or {@code status-503}
+     * @param kind the failure type, such as {@code refused}, {@code reset}, {@code timeout} or {@code status-503}
      */
-    record SeenFailure(Instant at, String kind) {}
+    record ObservedFailure(Instant at, String kind) {}
 }

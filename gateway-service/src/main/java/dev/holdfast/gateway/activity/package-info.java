@@ -1,4 +1,4 @@
-/** What this gateway does with each node: requests under way, failures seen, ejections. */
+/** Per-node statistics of this gateway: in-flight requests, observed failures and ejections. */
 @NullMarked
 package dev.holdfast.gateway.activity;
 

@@ -11,21 +11,24 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The nodes that may get a cluster's next request.
+ * The nodes that are eligible for the next request to a cluster.
  *
- * @param tiers the first one first; empty when nothing can take a request
- * @param panic too few serving nodes are available, so that all of them are candidates, failing ones too
+ * @param tiers in priority order; empty if no node can accept a request
+ * @param panic whether too few nodes are available, so that all serving nodes are candidates, including unhealthy ones
  */
 record Candidates(List<Tier> tiers, boolean panic) {
 
-    /** As Envoy has it: a tier is short when less than 100 / 140 of its weight is available, for it is built with some in reserve. */
+    /**
+     * The overprovisioning factor, as in Envoy: a tier spills over when less than 100/140 of its weight is available.
+     */
     private static final double OVERPROVISIONING = 1.4;
 
     /**
-     * Nodes that are asked before those of later tiers.
+     * A priority level of nodes.
      *
-     * @param share of the requests, in all tiers together 1; 0 for one that is there when all others have been tried
-     * @param targets ordered by id, never empty
+     * @param share fraction of the requests; the shares of all tiers sum to 1. A tier with share 0 is used only after
+     *     all others have been tried
+     * @param targets sorted by ID, never empty
      */
     record Tier(int number, double share, List<Target> targets) {
 
@@ -38,7 +41,7 @@ record Candidates(List<Tier> tiers, boolean panic) {
         tiers = List.copyOf(tiers);
     }
 
-    /** The healthy ones that are not ejected. Ejections that leave none of these don't count. */
+    /** Returns the healthy nodes that are not ejected. Ejections are ignored if they would leave no node. */
     static List<Target> available(Collection<Target> serving, EjectedNodes ejected) {
         List<Target> healthy = serving.stream().filter(Target::healthy).toList();
         List<Target> available = healthy.stream()
@@ -48,36 +51,37 @@ record Candidates(List<Tier> tiers, boolean panic) {
     }
 
     /**
-     * All {@code available} ones, or all serving ones when those are fewer than the panic threshold. Several tiers that have
-     * enough together don't panic, however many nodes of one of them are down.
+     * Selects the {@code available} nodes, or all serving nodes if availability is below the panic threshold. Multiple
+     * tiers that together have enough capacity do not panic, however many nodes of one tier are down.
      */
     static Candidates of(RoutedCluster cluster, List<Target> available) {
         Collection<Target> serving = cluster.serving();
-        Map<Integer, Integer> whole = cluster.weightByTier();
+        Map<Integer, Integer> totalWeightByTier = cluster.weightByTier();
         Map<Integer, List<Target>> byTier =
                 available.stream().collect(Collectors.groupingBy(Target::tier, TreeMap::new, Collectors.toList()));
         double sum = byTier.entrySet().stream()
-                .mapToDouble(tier -> fitness(tier, whole))
+                .mapToDouble(tier -> tierCapacity(tier, totalWeightByTier))
                 .sum();
-        boolean enough = whole.size() > 1 && sum >= 1;
+        boolean enough = totalWeightByTier.size() > 1 && sum >= 1;
         int threshold = cluster.settings().balancing().panicThreshold();
         if (!enough && available.size() * 100 < threshold * serving.size()) {
             return new Candidates(List.of(new Tier(0, 1, List.copyOf(serving))), true);
         }
         List<Tier> tiers = new ArrayList<>();
-        double left = 1;
+        double remaining = 1;
         for (Map.Entry<Integer, List<Target>> tier : byTier.entrySet()) {
-            // Where all of them are short, each bears its part of the shortage.
-            double share = Math.min(left, fitness(tier, whole) / Math.min(1, sum));
+            // If the total capacity is insufficient, distribute the load in proportion to capacity.
+            double share = Math.min(remaining, tierCapacity(tier, totalWeightByTier) / Math.min(1, sum));
             tiers.add(new Tier(tier.getKey(), share, tier.getValue()));
-            left -= share;
+            remaining -= share;
         }
         return new Candidates(tiers, false);
     }
 
-    /** The part of all requests that the tier can take, up to 1. */
-    private static double fitness(Map.Entry<Integer, List<Target>> available, Map<Integer, Integer> whole) {
+    /** Returns the fraction of all requests that the tier can handle, at most 1. */
+    private static double tierCapacity(
+            Map.Entry<Integer, List<Target>> available, Map<Integer, Integer> totalWeightByTier) {
         int weight = available.getValue().stream().mapToInt(Target::weight).sum();
-        return Math.min(1, OVERPROVISIONING * weight / whole.getOrDefault(available.getKey(), weight));
+        return Math.min(1, OVERPROVISIONING * weight / totalWeightByTier.getOrDefault(available.getKey(), weight));
     }
 }

@@ -1,12 +1,12 @@
 package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.ejection.EjectedNodes;
-import dev.holdfast.gateway.ejection.Ejections;
-import dev.holdfast.gateway.routing.CurrentTable;
-import dev.holdfast.gateway.routing.Place;
-import dev.holdfast.gateway.routing.RegionSequence;
+import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.routing.Locality;
+import dev.holdfast.gateway.routing.RegionPriorities;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.topology.BalancingPolicy;
 import dev.holdfast.model.topology.ClusterId;
@@ -36,166 +36,175 @@ import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBal
 import reactor.core.publisher.Mono;
 
 /**
- * Picks nodes of one cluster by the table in force and the ejections. A {@link NodeRequest} gets the node that its user has been
- * on, or else an untried one, of an untried zone if there is one. Safe for use by many threads.
+ * Selects nodes of one cluster, based on the current routing table and ejections. A {@link NodeRequest} goes to its
+ * sticky node if possible, and otherwise to an untried node, preferably in an untried zone. Thread-safe.
  */
 public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
     private static final RegionPreference NO_PREFERENCE =
             new RegionPreference(RegionPolicy.WEIGHTED, List.of(), Map.of());
 
-    /** Each order of regions has its own for each route's labels. Past it, which takes many changes of order, they begin anew. */
+    /**
+     * There is one subset per region order and label set. The cache is cleared at this size, which takes many order
+     * changes.
+     */
     private static final int MAX_SUBSETS = 1000;
 
     private final ClusterId cluster;
-    private final Surroundings surroundings;
-    private final Optional<RegionId> ownRegion;
-    private final SubsetBalancer whole;
-    private final Map<SubsetBalancer.Part, SubsetBalancer> subsets = new ConcurrentHashMap<>();
+    private final BalancerContext balancerContext;
+    private final Optional<RegionId> localRegion;
+    private final SubsetBalancer defaultSubset;
+    private final Map<SubsetBalancer.SubsetKey, SubsetBalancer> subsets = new ConcurrentHashMap<>();
 
     /** Guarded by this. */
     private SlowStart slowStart = SlowStart.NONE;
 
-    private volatile Preference preference = new Preference(NO_PREFERENCE, new RegionOrder(NO_PREFERENCE));
+    private volatile CachedPreference preference = new CachedPreference(NO_PREFERENCE, new RegionOrder(NO_PREFERENCE));
 
-    /** What the cluster declares, and what follows from it. */
-    private record Preference(RegionPreference declared, RegionOrder order) {}
+    /** The declared region preference, and the ordering derived from it. */
+    private record CachedPreference(RegionPreference declared, RegionOrder order) {}
 
     /**
-     * What load balancers look at.
+     * Dependencies of a load balancer.
      *
-     * @param loads what is seen of a node of a cluster
-     * @param random for the policies that draw
-     * @param place where this gateway stands; empty when it wasn't told
-     * @param nearest regions by their distance from here, as far as it is known
+     * @param loads returns the observed load of a node for a cluster
+     * @param random source of randomness for randomized policies
+     * @param locality the locality of this gateway; empty if it is not configured
+     * @param nearest the regions with a known latency, nearest first
      */
-    public record Surroundings(
-            CurrentTable table,
-            Ejections ejections,
+    public record BalancerContext(
+            RoutingTableHolder table,
+            OutlierDetector outlierDetector,
             BiFunction<NodeId, ClusterId, ? extends NodeLoad> loads,
             Supplier<RandomGenerator> random,
             LongSupplier nanoClock,
-            Optional<Place> place,
+            Optional<Locality> locality,
             Supplier<List<RegionId>> nearest) {}
 
-    public ClusterLoadBalancer(ClusterId cluster, Surroundings surroundings) {
+    public ClusterLoadBalancer(ClusterId cluster, BalancerContext balancerContext) {
         this.cluster = cluster;
-        this.surroundings = surroundings;
-        this.ownRegion = surroundings.place().map(Place::region);
-        this.whole = new SubsetBalancer(cluster, SubsetBalancer.Part.WHOLE, surroundings, this::slowStart);
+        this.balancerContext = balancerContext;
+        this.localRegion = balancerContext.locality().map(Locality::region);
+        this.defaultSubset =
+                new SubsetBalancer(cluster, SubsetBalancer.SubsetKey.ALL_NODES, balancerContext, this::slowStart);
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // As the interface declares it.
+    @SuppressWarnings("rawtypes") // The interface declares a raw type.
     public Mono<Response<ServiceInstance>> choose(Request request) {
-        NodeRequest wanted = request.getContext() instanceof NodeRequest context ? context : NodeRequest.ANY;
+        NodeRequest nodeRequest = request.getContext() instanceof NodeRequest context ? context : NodeRequest.ANY;
         return Mono.fromSupplier(() -> {
-            NodeInstance picked = subset(wanted).pick(wanted);
+            NodeInstance picked = subset(nodeRequest).pick(nodeRequest);
             return picked == null ? new EmptyResponse() : new DefaultResponse(picked);
         });
     }
 
-    /** Whether {@link #choose} would find an untried node now. */
-    public boolean hasUntried(NodeRequest wanted) {
-        return subset(wanted).hasUntried(wanted.tried());
+    /** Returns whether {@link #choose} would currently find an untried node. */
+    public boolean hasUntried(NodeRequest nodeRequest) {
+        return subset(nodeRequest).hasUntried(nodeRequest.attempted());
     }
 
     /**
-     * Whether nothing but the limit of the nodes can have been the reason that {@link #choose} found none a moment ago. One may
-     * have room again by now.
+     * Returns whether only the per-node concurrency limit can have caused {@link #choose} to find no node. A node may
+     * have capacity again by now.
      */
-    public boolean wasFull(NodeRequest wanted) {
-        return subset(wanted).wasFull(wanted.tried());
+    public boolean wasAtCapacity(NodeRequest nodeRequest) {
+        return subset(nodeRequest).wasAtCapacity(nodeRequest.attempted());
     }
 
-    /** Whether {@code asked} is the one node that the request's user is kept on, and can take requests still. */
-    public boolean isKeptAt(NodeRequest wanted, Target asked) {
-        return (wanted.session() != null || wanted.boundNode() != null)
-                && subset(wanted).isKeptAt(wanted, asked);
+    /** Returns whether the request is pinned to {@code target} and that node can still accept requests. */
+    public boolean isPinnedTo(NodeRequest nodeRequest, Target target) {
+        return (nodeRequest.session() != null || nodeRequest.boundNode() != null)
+                && subset(nodeRequest).isPinnedTo(nodeRequest, target);
     }
 
-    /** Whether requests of nobody in particular are spread over all nodes, as too few are fit. */
+    /**
+     * Returns whether the cluster is in panic mode, in which requests are distributed over all nodes regardless of
+     * health.
+     */
     public boolean isInPanic() {
         return subset(NodeRequest.ANY).isInPanic();
     }
 
-    /** All subsets go by the same: one that is asked for the first time, or again after long, has seen no node begin. */
+    /** Shared by all subsets, because a new or long unused subset has not observed when nodes became available. */
     private synchronized SlowStart slowStart() {
-        RoutedCluster routed = surroundings.table().get().cluster(cluster);
+        RoutedCluster routed = balancerContext.table().get().cluster(cluster);
         if (routed != null) {
-            EjectedNodes ejected = surroundings.ejections().of(cluster);
+            EjectedNodes ejected = balancerContext.outlierDetector().ejectedNodes(cluster);
             Duration time = routed.settings().balancing().slowStart();
-            long now = surroundings.nanoClock().getAsLong();
+            long now = balancerContext.nanoClock().getAsLong();
             slowStart = slowStart.next(Candidates.available(routed.serving(), ejected), time, now);
         }
         return slowStart;
     }
 
-    private SubsetBalancer subset(NodeRequest wanted) {
-        RoutingTable table = surroundings.table().get();
+    private SubsetBalancer subset(NodeRequest nodeRequest) {
+        RoutingTable table = balancerContext.table().get();
         RoutedCluster routed = table.cluster(cluster);
-        RegionSequence regions = routed == null ? RegionSequence.NONE : regions(table, routed, wanted);
-        if (wanted.labels().isEmpty() && regions.isNone()) {
-            return whole;
+        RegionPriorities regions = routed == null ? RegionPriorities.NONE : regions(table, routed, nodeRequest);
+        if (nodeRequest.labels().isEmpty() && regions.isEmpty()) {
+            return defaultSubset;
         }
-        SubsetBalancer.Part part = new SubsetBalancer.Part(wanted.labels(), regions);
-        SubsetBalancer known = subsets.get(part);
-        return known != null ? known : newSubset(part, routed);
+        SubsetBalancer.SubsetKey subsetKey = new SubsetBalancer.SubsetKey(nodeRequest.labels(), regions);
+        SubsetBalancer cached = subsets.get(subsetKey);
+        return cached != null ? cached : newSubset(subsetKey, routed);
     }
 
-    private RegionSequence regions(RoutingTable table, RoutedCluster routed, NodeRequest wanted) {
+    private RegionPriorities regions(RoutingTable table, RoutedCluster routed, NodeRequest nodeRequest) {
         RegionOrder order = regionOrder(routed);
-        List<RegionId> first =
-                order.of(wanted.client(), ownRegion, surroundings.nearest().get());
+        List<RegionId> first = order.preferredRegions(
+                nodeRequest.client(), localRegion, balancerContext.nearest().get());
         Map<RegionId, Integer> shares = table.regionShares();
-        // Who comes to a gateway that keeps to its own region has been led there, by what the share holds for.
-        boolean keepsToItself = order.beginsWithOwn() && !routed.isBehindGateways();
-        if (shares.isEmpty() || keepsToItself) {
-            return first.isEmpty() ? RegionSequence.NONE : new RegionSequence(first, Set.of());
+        // With the LOCAL policy, the region share was already applied when the client was routed to this gateway.
+        boolean prefersLocalRegion = order.prefersLocalRegion() && !routed.isBehindGateways();
+        if (shares.isEmpty() || prefersLocalRegion) {
+            return first.isEmpty() ? RegionPriorities.NONE : new RegionPriorities(first, Set.of());
         }
-        return new RegionSequence(first, spared(shares, percentile(routed, wanted)));
+        return new RegionPriorities(first, deprioritizedRegions(shares, percentile(routed, nodeRequest)));
     }
 
-    /** The regions that are not meant to get a request of this percentile, unless all others are short. */
-    private static Set<RegionId> spared(Map<RegionId, Integer> shares, double percentile) {
+    /** Returns the regions that receive a request of this percentile only if all other regions lack capacity. */
+    private static Set<RegionId> deprioritizedRegions(Map<RegionId, Integer> shares, double percentile) {
         return shares.entrySet().stream()
                 .filter(region -> percentile >= region.getValue())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** From 0 to 100; requests that are kept together by their key have the same one. */
-    private double percentile(RoutedCluster routed, NodeRequest wanted) {
+    /** Returns a value from 0 to 100. With consistent hashing, requests with the same key get the same value. */
+    private double percentile(RoutedCluster routed, NodeRequest nodeRequest) {
         boolean byKey = routed.settings().balancing().policy() == BalancingPolicy.CONSISTENT_HASH;
         return 100
                 * (byKey
-                        ? ConsistentHash.draw(wanted.key())
-                        : surroundings.random().get().nextDouble());
+                        ? ConsistentHash.unitHash(nodeRequest.key())
+                        : balancerContext.random().get().nextDouble());
     }
 
-    @SuppressWarnings("ReferenceEquality") // It is the same until the cluster is read anew, and long to compare.
+    @SuppressWarnings(
+            "ReferenceEquality") // The instance changes only when the cluster is reloaded, and equals is slow.
     private RegionOrder regionOrder(RoutedCluster routed) {
         RegionPreference declared = routed.settings().balancing().regions().orElse(NO_PREFERENCE);
-        Preference held = preference;
-        if (held.declared() != declared) {
-            held = new Preference(
-                    declared, held.declared().equals(declared) ? held.order() : new RegionOrder(declared));
-            preference = held;
+        CachedPreference cached = preference;
+        if (cached.declared() != declared) {
+            cached = new CachedPreference(
+                    declared, cached.declared().equals(declared) ? cached.order() : new RegionOrder(declared));
+            preference = cached;
         }
-        return held.order();
+        return cached.order();
     }
 
-    /** Routes change seldom: that is when those that no route names any more are forgotten. */
-    private SubsetBalancer newSubset(SubsetBalancer.Part part, @Nullable RoutedCluster routed) {
+    /** Creates a subset, and evicts those that no route uses. Routes change rarely, so this is often enough. */
+    private SubsetBalancer newSubset(SubsetBalancer.SubsetKey subsetKey, @Nullable RoutedCluster routed) {
         if (subsets.size() >= MAX_SUBSETS) {
             subsets.clear();
         }
         if (routed != null) {
             Set<Map<String, String>> declared =
                     routed.settings().routes().stream().map(Route::nodes).collect(Collectors.toSet());
-            // Copies for a mirror come by no route of its own, and need no labels.
-            subsets.keySet().removeIf(known -> !known.labels().isEmpty() && !declared.contains(known.labels()));
+            // Mirrored requests match no route of this cluster and have no labels.
+            subsets.keySet().removeIf(cached -> !cached.labels().isEmpty() && !declared.contains(cached.labels()));
         }
-        return subsets.computeIfAbsent(part, its -> new SubsetBalancer(cluster, its, surroundings, this::slowStart));
+        return subsets.computeIfAbsent(
+                subsetKey, key -> new SubsetBalancer(cluster, key, balancerContext, this::slowStart));
     }
 }

@@ -8,16 +8,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The same target for the same key, on every gateway: the one that draws the highest lot for it, by weight (rendezvous hashing).
- * When a target comes or goes, only its own keys move. One that has much to do, and would have more than a quarter above its
- * share of the outstanding requests, is passed over (consistent hashing with bounded loads, Mirrokni and others, 2016).
+ * Maps a key to the same target on every gateway, by weighted rendezvous hashing. When a target is added or removed,
+ * only its own keys move. A busy target is skipped if it would exceed its share of the in-flight requests by more than
+ * 25% (consistent hashing with bounded loads, Mirrokni et al., 2016).
  */
-final class ConsistentHash implements Policy {
+final class ConsistentHash implements TargetSelector {
 
-    private static final double MOST_OF_SHARE = 1.25;
+    private static final double MAX_LOAD_FACTOR = 1.25;
 
-    /** So few outstanding requests burden nobody, and the several that one user sends at once stay together. */
-    static final int FEW = 10;
+    /** The load bound is never lower than this, so that concurrent requests of one user stay on the same node. */
+    static final int MIN_LOAD_BOUND = 10;
 
     private final Target[] targets;
     private final NodeLoad[] loads;
@@ -29,60 +29,64 @@ final class ConsistentHash implements Policy {
 
     @Override
     public @Nullable Target pick(long key, Predicate<Target> allowed) {
-        double weights = 0;
-        int all = 1; // This request is one more.
+        double totalWeight = 0;
+        int totalRequests = 1; // Include this request.
         for (int i = 0; i < targets.length; i++) {
             if (allowed.test(targets[i])) {
-                weights += targets[i].weight();
-                all += loads[i].outstanding();
+                totalWeight += targets[i].weight();
+                totalRequests += loads[i].outstanding();
             }
         }
         Target best = null;
-        Target bestWithRoom = null;
+        Target bestWithCapacity = null;
         double highest = 0;
-        double highestWithRoom = 0;
+        double highestWithCapacity = 0;
         for (int i = 0; i < targets.length; i++) {
             Target target = targets[i];
-            double lot = allowed.test(target) ? -target.weight() / Math.log(draw(key, target.id())) : 0;
-            if (lot > highest) {
+            double score = allowed.test(target) ? -target.weight() / Math.log(unitHash(key, target.id())) : 0;
+            if (score > highest) {
                 best = target;
-                highest = lot;
+                highest = score;
             }
-            if (lot > highestWithRoom && hasRoom(loads[i].outstanding(), all * target.weight() / weights)) {
-                bestWithRoom = target;
-                highestWithRoom = lot;
+            if (score > highestWithCapacity
+                    && hasCapacity(loads[i].outstanding(), totalRequests * target.weight() / totalWeight)) {
+                bestWithCapacity = target;
+                highestWithCapacity = score;
             }
         }
-        // Some target has room, unless requests have come since they were counted.
-        return bestWithRoom == null ? best : bestWithRoom;
+        // At least one target has capacity, unless requests have arrived since the count.
+        return bestWithCapacity == null ? best : bestWithCapacity;
     }
 
-    private static boolean hasRoom(int outstanding, double share) {
-        return outstanding < Math.max(FEW, Math.ceil(MOST_OF_SHARE * share));
+    private static boolean hasCapacity(int outstanding, double share) {
+        return outstanding < Math.max(MIN_LOAD_BOUND, Math.ceil(MAX_LOAD_FACTOR * share));
     }
 
-    /** The key's own place between 0 and 1, the same in every process, whatever its lots are. */
-    static double draw(long key) {
-        return fraction(mixed(~mixed(key)));
+    /**
+     * Hashes the key to a value between 0 and 1. The value is the same in every process and independent of the node
+     * scores.
+     */
+    static double unitHash(long key) {
+        return fraction(mix(~mix(key)));
     }
 
-    /** Another such place, for a second choice among those whom the first one has led here: it tells nothing of the first. */
-    static double secondDraw(long key) {
-        return draw(mixed(key));
+    /** Returns a second, independent hash, for a further choice among the keys that the first hash selected. */
+    static double secondUnitHash(long key) {
+        return unitHash(mix(key));
     }
 
-    /** The key's lot for the node. */
-    private static double draw(long key, NodeId node) {
-        return fraction(mixed(mixed(key) + node.value().hashCode()));
+    /** Hashes the key and the node to a value between 0 and 1. */
+    private static double unitHash(long key, NodeId node) {
+        return fraction(mix(mix(key) + node.value().hashCode()));
     }
 
-    /** Between 0 and 1, neither included. */
+    /** Maps the bits to the open interval (0, 1). */
     private static double fraction(long bits) {
         return ((bits >>> 11) + 0.5) * 0x1.0p-53;
     }
 
-    /** Spreads any difference over all bits (the finaliser of SplitMix64). */
-    private static long mixed(long value) {
+    /** Mixes the bits with the SplitMix64 finalizer. */
+    private static long mix(long value) {
         long bits = value + 0x9e3779b97f4a7c15L;
         bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
         bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;

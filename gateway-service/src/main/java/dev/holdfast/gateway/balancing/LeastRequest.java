@@ -10,19 +10,20 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws two different targets, each as likely as its weight says, and takes the second when the first would clearly take longer:
- * by how long each needs for an answer (see {@link PeakLatency}) and how many it has under way for its weight.
+ * Power of two choices: picks two distinct targets at random by weight, and uses the second only if the first is
+ * expected to be significantly slower. The estimate combines latency (see {@link PeakEwmaLatency}) and in-flight requests
+ * per weight.
  */
-final class LeastRequest implements Policy {
+final class LeastRequest implements TargetSelector {
 
-    /** Smaller differences are chance, and targets that are alike would lose what their weights say to them. */
-    private static final double CLEARLY = 1.25;
+    /** Smaller differences are noise, and would distort the configured weights of similar targets. */
+    private static final double SLOWDOWN_THRESHOLD = 1.25;
 
     /**
-     * No target counts as slower than another by more: with so many requests under way for each one of the slow target, the
-     * quick one has enough. Or a single report that takes a minute would send everything to the others for as long.
+     * Caps the latency ratio of two targets. Otherwise a single one-minute request would divert all traffic to the
+     * other targets for about as long.
      */
-    private static final double MOST_TIMES_SLOWER = 16;
+    private static final double MAX_LATENCY_RATIO = 16;
 
     private final Target[] targets;
     private final NodeLoad[] loads;
@@ -44,15 +45,15 @@ final class LeastRequest implements Policy {
 
     @Override
     public @Nullable Target pick(long key, Predicate<Target> allowed) {
-        int first = draw(allowed, -1);
+        int first = pickWeightedRandom(allowed, -1);
         if (first < 0) {
             return null;
         }
-        int second = draw(allowed, first);
+        int second = pickWeightedRandom(allowed, first);
         return targets[second >= 0 && isClearlySlower(first, second) ? second : first];
     }
 
-    private int draw(Predicate<Target> allowed, int except) {
+    private int pickWeightedRandom(Predicate<Target> allowed, int except) {
         int sum = 0;
         int last = -1;
         for (int i = 0; i < targets.length; i++) {
@@ -64,39 +65,40 @@ final class LeastRequest implements Policy {
         if (last < 0) {
             return -1;
         }
-        int left = random.get().nextInt(sum);
+        int remaining = random.get().nextInt(sum);
         for (int i = 0; i < targets.length; i++) {
-            left -= i != except && allowed.test(targets[i]) ? targets[i].weight() : 0;
-            if (left < 0) {
+            remaining -= i != except && allowed.test(targets[i]) ? targets[i].weight() : 0;
+            if (remaining < 0) {
                 return i;
             }
         }
-        // One that was allowed is not any more: that may depend on the requests under way.
+        // A target became ineligible between the two passes, because eligibility can depend on in-flight requests.
         return last;
     }
 
     private boolean isClearlySlower(int one, int other) {
         long now = nanoClock.getAsLong();
-        int underWay = loads[one].outstanding();
-        int othersUnderWay = loads[other].outstanding();
-        double timesSlower = timesSlower(loads[one].latency(now), underWay, loads[other].latency(now), othersUnderWay);
-        return timesSlower * queue(one, underWay) > CLEARLY * queue(other, othersUnderWay);
+        int inFlight = loads[one].outstanding();
+        int otherInFlight = loads[other].outstanding();
+        double latencyRatio = latencyRatio(loads[one].latency(now), inFlight, loads[other].latency(now), otherInFlight);
+        return latencyRatio * weightedQueueLength(one, inFlight)
+                > SLOWDOWN_THRESHOLD * weightedQueueLength(other, otherInFlight);
     }
 
-    private static double timesSlower(double latency, int underWay, double others, int othersUnderWay) {
-        if (latency > 0 && others > 0) {
-            return Math.clamp(latency / others, 1 / MOST_TIMES_SLOWER, MOST_TIMES_SLOWER);
+    private static double latencyRatio(double latency, int inFlight, double otherLatency, int otherInFlight) {
+        if (latency > 0 && otherLatency > 0) {
+            return Math.clamp(latency / otherLatency, 1 / MAX_LATENCY_RATIO, MAX_LATENCY_RATIO);
         }
-        return guess(latency, underWay) / guess(others, othersUnderWay);
+        return unknownLatencyPenalty(latency, inFlight) / unknownLatencyPenalty(otherLatency, otherInFlight);
     }
 
-    /** One of which nothing is known gets a request like any other, and hardly more until that is answered. */
-    private static double guess(double latency, int underWay) {
-        return latency > 0 || underWay == 0 ? 1 : MOST_TIMES_SLOWER;
+    /** A target with unknown latency gets its first request normally, and few more until it has responded. */
+    private static double unknownLatencyPenalty(double latency, int inFlight) {
+        return latency > 0 || inFlight == 0 ? 1 : MAX_LATENCY_RATIO;
     }
 
-    /** This request and those before it, for a target of average weight. */
-    private double queue(int target, int underWay) {
-        return 1 + underWay * averageWeight / targets[target].weight();
+    /** Returns the queue length including this request, normalized to the average weight. */
+    private double weightedQueueLength(int target, int inFlight) {
+        return 1 + inFlight * averageWeight / targets[target].weight();
     }
 }

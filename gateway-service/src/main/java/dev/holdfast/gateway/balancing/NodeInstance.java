@@ -7,11 +7,11 @@ import java.util.Map;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * A node, picked for a request.
+ * A node selected for a request.
  *
- * @param cluster as it stood when the node was picked
- * @param panic whether it was picked in panic
- * @param maxRequests that may be under way to it, this one included
+ * @param cluster the cluster at the time of selection
+ * @param panic whether the node was selected in panic mode
+ * @param maxRequests maximum in-flight requests to the node, including this one
  */
 public record NodeInstance(RoutedCluster cluster, Target target, boolean panic, int maxRequests)
         implements ServiceInstance {

@@ -1,15 +1,15 @@
 package dev.holdfast.gateway.balancing;
 
-/** What the gateway sees of a node at any moment. Safe for use by many threads; never blocks. */
+/** The current load of a node, as observed by this gateway. Thread-safe and non-blocking. */
 public interface NodeLoad {
 
-    /** Requests under way. */
+    /** Returns the number of in-flight requests. */
     int outstanding();
 
     /**
-     * How long it takes to answer, in nanoseconds; 0 while nothing is known.
+     * Returns the estimated response latency in nanoseconds, or 0 if it is unknown.
      *
-     * @param now by the monotonic clock
+     * @param now the current monotonic time
      */
     double latency(long now);
 }

@@ -6,28 +6,33 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request brings to the choice of its node.
+ * The properties of a request that affect node selection.
  *
- * @param key requests with the same one go to the same node, where the cluster wants that
- * @param labels that the node must have; empty for any
- * @param session the {@link SessionToken} of the node that the user has been on; null when there is none
- * @param repeatable whether another node could be asked if this one fails
- * @param client who asks, for clusters that prefer a region by it; null when nobody knows
- * @param boundNode the node that has authenticated the client's connection; null if there is none
+ * @param key hash key; with consistent hashing, requests with the same key go to the same node
+ * @param labels labels that the node must have; empty for any node
+ * @param session the {@link SessionToken} from the sticky cookie, or null
+ * @param retryable whether the request can be retried on another node
+ * @param client the client address for geographic routing, or null if it is unknown
+ * @param boundNode the node that authenticated the client connection, or null
  */
 public record NodeRequest(
         long key,
-        Tried tried,
+        AttemptedNodes attempted,
         Map<String, String> labels,
         @Nullable String session,
-        boolean repeatable,
+        boolean retryable,
         @Nullable InetAddress client,
         @Nullable NodeId boundNode) {
 
-    static final NodeRequest ANY = new NodeRequest(0, Tried.NONE, Map.of(), null, true);
+    static final NodeRequest ANY = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true);
 
-    /** Of nobody in particular. */
-    NodeRequest(long key, Tried tried, Map<String, String> labels, @Nullable String session, boolean repeatable) {
-        this(key, tried, labels, session, repeatable, null, null);
+    /** Creates a request without a client address or a bound node. */
+    NodeRequest(
+            long key,
+            AttemptedNodes attempted,
+            Map<String, String> labels,
+            @Nullable String session,
+            boolean retryable) {
+        this(key, attempted, labels, session, retryable, null, null);
     }
 }

@@ -11,49 +11,51 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** In which order a cluster's regions are asked for a request. Safe for use by many threads. */
+/** Determines the order in which the regions of a cluster are tried for a request. Thread-safe. */
 final class RegionOrder {
 
     private final RegionPreference preference;
-    private final ClientRegions clients;
-    private final Map<RegionId, List<RegionId>> beginningWith = new ConcurrentHashMap<>();
+    private final ClientRegionLookup clients;
+    private final Map<RegionId, List<RegionId>> ordersByFirstRegion = new ConcurrentHashMap<>();
 
     RegionOrder(RegionPreference preference) {
         this.preference = preference;
-        this.clients = new ClientRegions(preference.clients());
+        this.clients = new ClientRegionLookup(preference.clients());
     }
 
     /**
-     * The regions that come first, in their order; all others follow them, and are alike. Empty when none is preferred.
+     * Returns the preferred regions in order, or an empty list for no preference. All other regions follow with equal
+     * priority.
      *
-     * @param client who asks; null when nobody knows
-     * @param own where this gateway stands
-     * @param nearest regions by their distance from here, as far as it is known
+     * @param client the client address, or null if it is unknown
+     * @param localRegion the region of this gateway
+     * @param nearest the regions with a known latency, nearest first
      */
-    List<RegionId> of(@Nullable InetAddress client, Optional<RegionId> own, List<RegionId> nearest) {
+    List<RegionId> preferredRegions(
+            @Nullable InetAddress client, Optional<RegionId> localRegion, List<RegionId> nearest) {
         return switch (preference.policy()) {
             case WEIGHTED -> List.of();
             case PRIORITY -> preference.order();
             case LATENCY -> nearest;
-            case GEOGRAPHIC -> beginningWith(client == null ? null : clients.of(client));
-            case OWN -> beginningWith(own.orElse(null));
+            case GEOGRAPHIC -> orderStartingWith(client == null ? null : clients.regionOf(client));
+            case LOCAL -> orderStartingWith(localRegion.orElse(null));
         };
     }
 
-    /** Whether each gateway leads to its own region first. */
-    boolean beginsWithOwn() {
-        return preference.policy() == RegionPolicy.OWN;
+    /** Returns whether each gateway prefers its own region. */
+    boolean prefersLocalRegion() {
+        return preference.policy() == RegionPolicy.LOCAL;
     }
 
-    private List<RegionId> beginningWith(@Nullable RegionId region) {
+    private List<RegionId> orderStartingWith(@Nullable RegionId region) {
         if (region == null) {
             return preference.order();
         }
-        List<RegionId> known = beginningWith.get(region);
-        return known != null ? known : beginningWith.computeIfAbsent(region, this::before);
+        List<RegionId> cached = ordersByFirstRegion.get(region);
+        return cached != null ? cached : ordersByFirstRegion.computeIfAbsent(region, this::computeOrder);
     }
 
-    private List<RegionId> before(RegionId first) {
+    private List<RegionId> computeOrder(RegionId first) {
         return Stream.concat(Stream.of(first), preference.order().stream())
                 .distinct()
                 .toList();

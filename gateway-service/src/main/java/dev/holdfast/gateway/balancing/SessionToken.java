@@ -7,21 +7,21 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.StickyCookie;
 
 /**
- * Names a node or a region in a user's cookie: the same on every gateway, and nothing that tells its id or address. It is no secret; who
- * makes one up chooses his own node.
+ * Identifies a node or region in a sticky cookie. The token is the same on every gateway and reveals neither the ID nor
+ * the address. It is not a secret: a forged token only selects the node for the client that sends it.
  */
 public final class SessionToken {
 
-    /** Of 5000 nodes no two have the same, but for once in a million million clusters. */
+    /** With 5000 nodes, the probability of a collision is about one in a trillion. */
     private static final int BYTES = 8;
 
     private SessionToken() {}
 
-    /** Where a user is kept who was led to {@code target}. */
-    public static String of(ClusterId cluster, StickyCookie.Scope keeps, Target target) {
-        return switch (keeps) {
+    /** Returns the token that pins a client to {@code target} or to its region. */
+    public static String of(ClusterId cluster, StickyCookie.Scope scope, Target target) {
+        return switch (scope) {
             case NODE -> of(cluster, target.id());
-            // No node has an id like that.
+            // Cannot collide with a node token, because this is not a valid node ID.
             case REGION -> Digest.of(cluster + "/region/" + target.region(), BYTES);
         };
     }

@@ -11,35 +11,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which nodes have begun to take requests while this gateway looked on, and how much of their weight they get until they have
- * warmed up. Immutable. Times are of the monotonic clock.
+ * Tracks nodes that have recently become available, and reduces their weight while they warm up. Immutable. All times
+ * are monotonic.
  */
 final class SlowStart {
 
-    private static final double LEAST_PART = 0.1;
+    private static final double MIN_WEIGHT_FRACTION = 0.1;
 
-    /** So many times does a weight grow on its way from the least part to the whole. */
+    /** The number of increments from the minimum weight to the full weight. */
     private static final int STEPS = 20;
 
-    /** Of the nodes that come next, nobody knows that they are new. */
+    /** The initial state. Nodes in the first update are not treated as new. */
     static final SlowStart NONE = new SlowStart(Optional.empty(), Map.of());
 
     private final Optional<Set<NodeId>> available;
-    private final Map<NodeId, Long> begun;
+    private final Map<NodeId, Long> startedAt;
 
-    private SlowStart(Optional<Set<NodeId>> available, Map<NodeId, Long> begun) {
+    private SlowStart(Optional<Set<NodeId>> available, Map<NodeId, Long> startedAt) {
         this.available = available;
-        this.begun = Map.copyOf(begun);
+        this.startedAt = Map.copyOf(startedAt);
     }
 
-    /** @param time that a start takes; zero for none */
-    SlowStart next(List<Target> nowAvailable, Duration time, long now) {
+    /**
+     * Returns the state for the currently available nodes.
+     *
+     * @param duration the slow start duration; zero disables slow start
+     */
+    SlowStart next(List<Target> nowAvailable, Duration duration, long now) {
         Map<NodeId, Long> starting = new HashMap<>();
         for (Target target : nowAvailable) {
             boolean isNew =
                     available.filter(before -> !before.contains(target.id())).isPresent();
-            long since = isNew ? now : begun.getOrDefault(target.id(), now - time.toNanos());
-            if (now - since < time.toNanos()) {
+            long since = isNew ? now : startedAt.getOrDefault(target.id(), now - duration.toNanos());
+            if (now - since < duration.toNanos()) {
                 starting.put(target.id(), since);
             }
         }
@@ -47,29 +51,31 @@ final class SlowStart {
         return new SlowStart(Optional.of(ids), starting);
     }
 
-    /** The targets with the weights that they can bear now. */
-    List<Target> weighed(List<Target> targets, Duration time, long now) {
-        return begun.isEmpty()
+    /** Returns the targets with their current effective weights. */
+    List<Target> applyWeights(List<Target> targets, Duration duration, long now) {
+        return startedAt.isEmpty()
                 ? targets
-                : targets.stream().map(target -> weighed(target, time, now)).toList();
+                : targets.stream()
+                        .map(target -> applyWeights(target, duration, now))
+                        .toList();
     }
 
-    private Target weighed(Target target, Duration time, long now) {
-        Long since = begun.get(target.id());
+    private Target applyWeights(Target target, Duration duration, long now) {
+        Long since = startedAt.get(target.id());
         if (since == null) {
             return target;
         }
-        double passed = Math.clamp((double) (now - since) / time.toNanos(), 0.0, 1.0);
-        return target.bearing(LEAST_PART + (1 - LEAST_PART) * passed);
+        double progress = Math.clamp((double) (now - since) / duration.toNanos(), 0.0, 1.0);
+        return target.withWeightFraction(MIN_WEIGHT_FRACTION + (1 - MIN_WEIGHT_FRACTION) * progress);
     }
 
-    /** Whether weights are growing. */
-    boolean isUnderWay() {
-        return !begun.isEmpty();
+    /** Returns whether any node is still warming up. */
+    boolean isInProgress() {
+        return !startedAt.isEmpty();
     }
 
-    /** How long they are good for, in nanoseconds. */
-    static long step(Duration time) {
-        return time.toNanos() / STEPS;
+    /** Returns how long the effective weights remain valid, in nanoseconds. */
+    static long stepNanos(Duration duration) {
+        return duration.toNanos() / STEPS;
     }
 }

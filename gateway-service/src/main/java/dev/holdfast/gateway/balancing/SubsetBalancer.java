@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.gateway.balancing.ClusterLoadBalancer.Surroundings;
+import dev.holdfast.gateway.balancing.ClusterLoadBalancer.BalancerContext;
 import dev.holdfast.gateway.ejection.EjectedNodes;
-import dev.holdfast.gateway.routing.Place;
-import dev.holdfast.gateway.routing.RegionSequence;
+import dev.holdfast.gateway.routing.Locality;
+import dev.holdfast.gateway.routing.RegionPriorities;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.topology.Balancing;
@@ -21,103 +21,113 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Picks among those nodes of a cluster that have certain labels, with its regions in a certain order. What it picks from is decided anew only when the table, the
- * ejections or the weights of starting nodes change. Safe for use by many threads.
+ * Selects among the nodes of a cluster that have given labels, with the regions in a given order. The candidates are
+ * recomputed only when the routing table, the ejections or the slow start weights change. Thread-safe.
  */
 final class SubsetBalancer {
 
     private static final Logger log = LoggerFactory.getLogger(SubsetBalancer.class);
 
     private final ClusterId cluster;
-    private final Part part;
+    private final SubsetKey subsetKey;
     private final String name;
-    private final Surroundings surroundings;
+    private final BalancerContext balancerContext;
     private final Supplier<SlowStart> slowStart;
     private volatile @Nullable Selection selection;
 
     /**
-     * What picks are made from.
+     * Precomputed selection state.
      *
-     * @param cluster as the table has it, with all its nodes
-     * @param until when the weights of starting nodes grow next, by the monotonic clock
+     * @param cluster the complete cluster from the routing table
+     * @param validUntil the monotonic time of the next slow start weight increase
      */
     private record Selection(
             RoutedCluster cluster,
             EjectedNodes ejected,
             boolean panic,
-            Tiers tiers,
-            Sessions sessions,
-            Room room,
+            TierSelector tierSelector,
+            StickySessions sessions,
+            NodeConcurrencyLimit limit,
             SlowStart starts,
-            long until) {
+            long validUntil) {
 
-        boolean isMadeFrom(RoutedCluster routed, EjectedNodes nowEjected) {
+        boolean isBuiltFrom(RoutedCluster routed, EjectedNodes nowEjected) {
             return cluster == routed && ejected == nowEjected;
         }
     }
 
     /**
-     * What is picked from.
+     * Identifies a subset.
      *
-     * @param labels that the nodes must have; empty for all nodes
+     * @param labels labels that the nodes must have; empty for all nodes
      */
-    record Part(Map<String, String> labels, RegionSequence regions) {
+    record SubsetKey(Map<String, String> labels, RegionPriorities regions) {
 
-        static final Part WHOLE = new Part(Map.of(), RegionSequence.NONE);
+        static final SubsetKey ALL_NODES = new SubsetKey(Map.of(), RegionPriorities.NONE);
     }
 
-    /** @param slowStart which nodes of the whole cluster are starting now */
-    SubsetBalancer(ClusterId cluster, Part part, Surroundings surroundings, Supplier<SlowStart> slowStart) {
+    /**
+     * Creates a balancer for one subset.
+     *
+     * @param slowStart supplies the slow start state of the whole cluster
+     */
+    SubsetBalancer(
+            ClusterId cluster, SubsetKey subsetKey, BalancerContext balancerContext, Supplier<SlowStart> slowStart) {
         this.cluster = cluster;
-        this.part = part;
-        this.name = part.labels().isEmpty() ? cluster.value() : cluster + " with " + part.labels();
-        this.surroundings = surroundings;
+        this.subsetKey = subsetKey;
+        this.name = subsetKey.labels().isEmpty() ? cluster.value() : cluster + " with " + subsetKey.labels();
+        this.balancerContext = balancerContext;
         this.slowStart = slowStart;
     }
 
     @Nullable
-    NodeInstance pick(NodeRequest wanted) {
+    NodeInstance pick(NodeRequest request) {
         Selection current = selection();
         if (current == null) {
             return null;
         }
-        Room room = current.room();
-        Target spared = room.sparesAny() ? pick(current, wanted, room.sparing(wanted.repeatable())) : null;
-        if (spared != null) {
-            return instance(current, spared, room.whileSparing(spared, wanted.repeatable()));
+        NodeConcurrencyLimit limit = current.limit();
+        Target withinLimit = limit.hasHalfOpenNodes()
+                ? pick(current, request, limit.withinHalfOpenLimit(request.retryable()))
+                : null;
+        if (withinLimit != null) {
+            return instance(current, withinLimit, limit.halfOpenLimit(withinLimit, request.retryable()));
         }
-        Target picked = pick(current, wanted, room.forAll());
-        return picked == null ? null : instance(current, picked, room.declared());
+        Target picked = pick(current, request, limit.withinConfiguredLimit());
+        return picked == null ? null : instance(current, picked, limit.configuredLimit());
     }
 
     private static NodeInstance instance(Selection current, Target target, int maxRequests) {
         return new NodeInstance(current.cluster(), target, current.panic(), maxRequests);
     }
 
-    private static @Nullable Target pick(Selection current, NodeRequest wanted, Predicate<Target> hasRoom) {
-        Target kept = current.sessions().pick(current.tiers(), wanted, hasRoom);
-        return kept != null ? kept : current.tiers().pick(wanted.key(), wanted.tried(), hasRoom);
+    private static @Nullable Target pick(Selection current, NodeRequest request, Predicate<Target> hasCapacity) {
+        Target sticky = current.sessions().pick(current.tierSelector(), request, hasCapacity);
+        return sticky != null ? sticky : current.tierSelector().pick(request.key(), request.attempted(), hasCapacity);
     }
 
-    boolean hasUntried(Tried tried) {
+    boolean hasUntried(AttemptedNodes attempted) {
         Selection current = selection();
         return current != null
-                && current.tiers().hasUntried(tried, current.room().forAll());
+                && current.tierSelector().hasUntried(attempted, current.limit().withinConfiguredLimit());
     }
 
-    boolean wasFull(Tried tried) {
+    boolean wasAtCapacity(AttemptedNodes attempted) {
         Selection current = selection();
-        return current != null && current.room().isLimited() && current.tiers().hasUntried(tried, target -> true);
+        return current != null
+                && current.limit().isLimited()
+                && current.tierSelector().hasUntried(attempted, target -> true);
     }
 
-    boolean isKeptAt(NodeRequest wanted, Target asked) {
+    boolean isPinnedTo(NodeRequest request, Target pinned) {
         Selection current = selection();
         if (current == null) {
             return false;
         }
-        return asked.id().equals(wanted.boundNode())
-                ? current.tiers().hasUntried(Tried.NONE, target -> target.id().equals(asked.id()))
-                : current.sessions().isAt(wanted, asked);
+        return pinned.id().equals(request.boundNode())
+                ? current.tierSelector()
+                        .hasUntried(AttemptedNodes.NONE, target -> target.id().equals(pinned.id()))
+                : current.sessions().isPinnedTo(request, pinned);
     }
 
     boolean isInPanic() {
@@ -126,91 +136,95 @@ final class SubsetBalancer {
     }
 
     private @Nullable Selection selection() {
-        RoutedCluster routed = surroundings.table().get().cluster(cluster);
+        RoutedCluster routed = balancerContext.table().get().cluster(cluster);
         if (routed == null) {
             return null;
         }
-        EjectedNodes ejected = surroundings.ejections().of(cluster);
-        Selection held = selection;
-        return held != null && isCurrent(held, routed, ejected) ? held : select(routed, ejected);
+        EjectedNodes ejected = balancerContext.outlierDetector().ejectedNodes(cluster);
+        Selection cached = selection;
+        return cached != null && isCurrent(cached, routed, ejected) ? cached : select(routed, ejected);
     }
 
-    private boolean isCurrent(Selection held, RoutedCluster routed, EjectedNodes ejected) {
-        return held.isMadeFrom(routed, ejected)
-                && (!held.starts().isUnderWay() || surroundings.nanoClock().getAsLong() - held.until() < 0);
+    private boolean isCurrent(Selection cached, RoutedCluster routed, EjectedNodes ejected) {
+        return cached.isBuiltFrom(routed, ejected)
+                && (!cached.starts().isInProgress()
+                        || balancerContext.nanoClock().getAsLong() - cached.validUntil() < 0);
     }
 
     private synchronized Selection select(RoutedCluster routed, EjectedNodes ejected) {
-        Selection held = selection;
-        if (held != null && isCurrent(held, routed, ejected)) {
-            return held;
+        Selection cached = selection;
+        if (cached != null && isCurrent(cached, routed, ejected)) {
+            return cached;
         }
         Balancing balancing = routed.settings().balancing();
-        RoutedCluster subset = routed.only(part.labels()).asked(part.regions());
+        RoutedCluster subset = routed.withLabels(subsetKey.labels()).withRegionPriorities(subsetKey.regions());
         List<Target> available = Candidates.available(subset.serving(), ejected);
         SlowStart starts = slowStart.get();
-        long now = surroundings.nanoClock().getAsLong();
-        Candidates candidates = Candidates.of(subset, starts.weighed(available, balancing.slowStart(), now));
-        tellOfPanic(candidates.panic(), held != null && held.panic(), subset);
-        Selection made = new Selection(
+        long now = balancerContext.nanoClock().getAsLong();
+        Candidates candidates = Candidates.of(subset, starts.applyWeights(available, balancing.slowStart(), now));
+        logPanicChange(candidates.panic(), cached != null && cached.panic(), subset);
+        Selection built = new Selection(
                 routed,
                 ejected,
                 candidates.panic(),
-                tiers(candidates, balancing, held == null ? null : held.tiers()),
-                Sessions.of(cluster, balancing.stickyCookie(), available),
-                new Room(
+                tiers(candidates, balancing, cached == null ? null : cached.tierSelector()),
+                StickySessions.of(cluster, balancing.stickyCookie(), available),
+                new NodeConcurrencyLimit(
                         routed.settings().limits(),
                         ejected,
                         node -> loadOf(node).outstanding()),
                 starts,
-                now + SlowStart.step(balancing.slowStart()));
-        selection = made;
-        return made;
+                now + SlowStart.stepNanos(balancing.slowStart()));
+        selection = built;
+        return built;
     }
 
-    private void tellOfPanic(boolean panic, boolean before, RoutedCluster subset) {
+    private void logPanicChange(boolean panic, boolean before, RoutedCluster subset) {
         if (panic && !before) {
             log.warn(
-                    "cluster {}: less than {} % of its {} serving nodes can take requests; spreading over all of them",
+                    "Cluster {} entered panic mode: less than {}% of its {} serving nodes are available; "
+                            + "routing to all of them",
                     name,
                     subset.settings().balancing().panicThreshold(),
                     subset.serving().size());
         } else if (before && !panic) {
-            log.info("cluster {}: enough nodes can take requests again", name);
+            log.info("Cluster {} left panic mode: enough nodes are available", name);
         }
     }
 
-    private Tiers tiers(Candidates candidates, Balancing balancing, @Nullable Tiers earlier) {
-        NearZone.Plain plain = (targets, before) -> plain(balancing.policy(), targets, before);
-        // In panic nobody knows which zone could take more.
+    private TierSelector tiers(Candidates candidates, Balancing balancing, @Nullable TierSelector previous) {
+        ZoneAwareRouting.PolicyFactory factory =
+                (targets, before) -> createSelector(balancing.policy(), targets, before);
+        // In panic mode the capacity of each zone is unknown.
         boolean preferZone = balancing.preferZone() && !candidates.panic();
-        Optional<Place> near = preferZone ? surroundings.place() : Optional.empty();
-        List<Tiers.Part> parts = candidates.tiers().stream()
+        Optional<Locality> locality = preferZone ? balancerContext.locality() : Optional.empty();
+        List<TierSelector.Entry> entries = candidates.tiers().stream()
                 .map(tier -> {
-                    Policy before = earlier == null ? null : earlier.policy(tier.number());
-                    Policy policy = near.map(
-                                    own -> NearZone.of(tier.targets(), own, before, plain, surroundings.random()))
-                            .orElseGet(() -> plain.policy(tier.targets(), before));
-                    return new Tiers.Part(tier, policy);
+                    TargetSelector before = previous == null ? null : previous.policy(tier.number());
+                    TargetSelector targetSelector = locality.map(local -> ZoneAwareRouting.of(
+                                    tier.targets(), local, before, factory, balancerContext.random()))
+                            .orElseGet(() -> factory.create(tier.targets(), before));
+                    return new TierSelector.Entry(tier, targetSelector);
                 })
                 .toList();
         LongToDoubleFunction draw = balancing.policy() == BalancingPolicy.CONSISTENT_HASH
-                ? ConsistentHash::secondDraw
-                : key -> surroundings.random().get().nextDouble();
-        return new Tiers(parts, draw);
+                ? ConsistentHash::secondUnitHash
+                : key -> balancerContext.random().get().nextDouble();
+        return new TierSelector(entries, draw);
     }
 
-    private Policy plain(BalancingPolicy policy, List<Target> targets, @Nullable Policy earlier) {
+    private TargetSelector createSelector(
+            BalancingPolicy policy, List<Target> targets, @Nullable TargetSelector previous) {
         return switch (policy) {
-            case WEIGHTED_ROUND_ROBIN -> new WeightedRoundRobin(targets, earlier);
+            case WEIGHTED_ROUND_ROBIN -> new WeightedRoundRobin(targets, previous);
             case LEAST_REQUEST ->
                 new LeastRequest(
-                        targets, target -> loadOf(target.id()), surroundings.random(), surroundings.nanoClock());
+                        targets, target -> loadOf(target.id()), balancerContext.random(), balancerContext.nanoClock());
             case CONSISTENT_HASH -> new ConsistentHash(targets, target -> loadOf(target.id()));
         };
     }
 
     private NodeLoad loadOf(NodeId node) {
-        return surroundings.loads().apply(node, cluster);
+        return balancerContext.loads().apply(node, cluster);
     }
 }

@@ -9,23 +9,27 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Smooth weighted round robin: in each round of as many picks as the weights add up to, every target is picked as often
- * as its weight says, and its picks lie spread over the round. Each pick gives every target credit by its weight, takes
- * the one with the most, and charges it the sum.
+ * Smooth weighted round robin. In each round, every target is selected as many times as its weight, and its selections
+ * are spread evenly. Each selection adds the weight of every target to its credit, takes the target with the highest
+ * credit, and subtracts the total weight from it.
  */
-final class WeightedRoundRobin implements Policy {
+final class WeightedRoundRobin implements TargetSelector {
 
     private final Target[] targets;
     private final long[] credit;
 
-    /** @param earlier whose place in the round is kept for the targets that stay */
-    WeightedRoundRobin(List<Target> targets, @Nullable Policy earlier) {
+    /**
+     * Creates a selector.
+     *
+     * @param previous the selector whose credits are carried over for the remaining targets
+     */
+    WeightedRoundRobin(List<Target> targets, @Nullable TargetSelector previous) {
         this.targets = targets.toArray(Target[]::new);
         this.credit = new long[this.targets.length];
-        if (earlier instanceof WeightedRoundRobin before) {
-            Map<NodeId, Long> kept = before.credits();
+        if (previous instanceof WeightedRoundRobin before) {
+            Map<NodeId, Long> previousCredits = before.credits();
             for (int i = 0; i < credit.length; i++) {
-                credit[i] = kept.getOrDefault(this.targets[i].id(), 0L);
+                credit[i] = previousCredits.getOrDefault(this.targets[i].id(), 0L);
             }
         }
     }

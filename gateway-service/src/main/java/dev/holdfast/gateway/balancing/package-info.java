@@ -1,4 +1,4 @@
-/** Which node of a cluster gets the next request. */
+/** Load balancing: selects the node of a cluster that receives the next request. */
 @NullMarked
 package dev.holdfast.gateway.balancing;
 

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The directives of a {@code Cache-Control} header, by their names in lower case; the first of a name counts. */
+/** The directives of a {@code Cache-Control} header by lowercase name. The first occurrence of a name wins. */
 record CacheControl(Map<String, String> directives) {
 
     static final CacheControl NONE = new CacheControl(Map.of());
 
-    /** What is longer is as good as for ever (RFC 9111, 1.2.2). */
-    private static final long LONGEST_SECONDS = Integer.MAX_VALUE;
+    /** Larger values are treated as infinity (RFC 9111, section 1.2.2). */
+    private static final long MAX_SECONDS = Integer.MAX_VALUE;
 
     private static final int MAX_DIGITS = 10;
 
@@ -26,20 +26,24 @@ record CacheControl(Map<String, String> directives) {
 
     private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,15}");
 
-    private static final Set<String> IN_SECONDS =
+    private static final Set<String> DURATION_DIRECTIVES =
             Set.of("max-age", "s-maxage", "stale-while-revalidate", "stale-if-error");
 
     CacheControl {
         directives = Map.copyOf(directives);
     }
 
-    /** @param lines the header's values, one for each time it was sent */
+    /**
+     * Parses {@code Cache-Control}.
+     *
+     * @param lines one value for each occurrence of the header
+     */
     static CacheControl of(List<String> lines) {
         if (lines.isEmpty()) {
             return NONE;
         }
         Map<String, String> directives = new HashMap<>();
-        lines.forEach(line -> read(line, directives));
+        lines.forEach(line -> parseLine(line, directives));
         return new CacheControl(directives);
     }
 
@@ -58,7 +62,7 @@ record CacheControl(Map<String, String> directives) {
             }
             String name = member.group("name");
             String value = Objects.requireNonNullElse(member.group("value"), "");
-            if (IN_SECONDS.contains(name) && !INTEGER.matcher(value).matches()) {
+            if (DURATION_DIRECTIVES.contains(name) && !INTEGER.matcher(value).matches()) {
                 return Optional.empty();
             }
             // In a dictionary, the last occurrence of a name counts, and ?0 is false.
@@ -68,7 +72,7 @@ record CacheControl(Map<String, String> directives) {
         return field.isEmpty() ? Optional.empty() : Optional.of(new CacheControl(directives));
     }
 
-    private static void read(String line, Map<String, String> into) {
+    private static void parseLine(String line, Map<String, String> into) {
         int start = 0;
         boolean quoted = false;
         for (int i = 0; i <= line.length(); i++) {
@@ -78,17 +82,17 @@ record CacheControl(Map<String, String> directives) {
             } else if (c == '"') {
                 quoted = !quoted;
             } else if (c == ',' && !quoted) {
-                readOne(line.substring(start, i), into);
+                parseDirective(line.substring(start, i), into);
                 start = i + 1;
             }
         }
         if (start < line.length()) {
-            // A quote that is never closed: the rest is one directive.
-            readOne(line.substring(start), into);
+            // After an unterminated quote, the remainder is one directive.
+            parseDirective(line.substring(start), into);
         }
     }
 
-    private static void readOne(String text, Map<String, String> into) {
+    private static void parseDirective(String text, Map<String, String> into) {
         int equals = text.indexOf('=');
         String name = (equals < 0 ? text : text.substring(0, equals)).strip().toLowerCase(Locale.ROOT);
         String value = equals < 0 ? "" : text.substring(equals + 1).strip();
@@ -101,18 +105,18 @@ record CacheControl(Map<String, String> directives) {
         return directives.containsKey(directive);
     }
 
-    /** Empty when it isn't there; nothing at all when it isn't a number, which is the safe side. */
+    /** Returns empty if the directive is absent, and zero, the safe default, if its value is not a number. */
     Optional<Duration> seconds(String directive) {
-        return Optional.ofNullable(directives.get(directive)).map(CacheControl::number);
+        return Optional.ofNullable(directives.get(directive)).map(CacheControl::parseSeconds);
     }
 
-    private static Duration number(String value) {
+    private static Duration parseSeconds(String value) {
         boolean inQuotes = value.length() > 1 && value.startsWith("\"") && value.endsWith("\"");
         String digits = inQuotes ? value.substring(1, value.length() - 1) : value;
         if (digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return Duration.ZERO;
         }
         return Duration.ofSeconds(
-                digits.length() > MAX_DIGITS ? LONGEST_SECONDS : Math.min(Long.parseLong(digits), LONGEST_SECONDS));
+                digits.length() > MAX_DIGITS ? MAX_SECONDS : Math.min(Long.parseLong(digits), MAX_SECONDS));
     }
 }

@@ -5,25 +5,25 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The memory that answers may take in this gateway.
+ * Memory limits of the gateway's response cache.
  *
- * @param size of all that are kept, for all clusters together; default 64 MiB. As much again may be taken by those that are on
- *     their way
- * @param largestAnswer that is kept; default 1 MiB
+ * @param size of all cached responses across all clusters; default 64 MiB. In-flight responses may use the same amount
+ *     again
+ * @param maxEntrySize size of the largest response that is cached; default 1 MiB
  */
 @ConfigurationProperties("holdfast.gateway.cache")
 public record CacheLimits(
         @DefaultValue("64MB") DataSize size,
-        @DefaultValue("1MB") DataSize largestAnswer) {
+        @DefaultValue("1MB") DataSize maxEntrySize) {
 
     public CacheLimits {
-        if (largestAnswer.toBytes() < 1 || largestAnswer.toBytes() > Integer.MAX_VALUE / 2) {
+        if (maxEntrySize.toBytes() < 1 || maxEntrySize.toBytes() > Integer.MAX_VALUE / 2) {
             throw new IllegalArgumentException(
-                    "holdfast.gateway.cache.largest-answer is 1B to 1023MB, not " + largestAnswer);
+                    "holdfast.gateway.cache.max-entry-size must be between 1B and 1023MB (got " + maxEntrySize + ")");
         }
-        if (size.compareTo(largestAnswer) < 0) {
-            throw new IllegalArgumentException(
-                    "holdfast.gateway.cache.size is at least largest-answer (" + largestAnswer + "), not " + size);
+        if (size.compareTo(maxEntrySize) < 0) {
+            throw new IllegalArgumentException("holdfast.gateway.cache.size must be at least max-entry-size (got "
+                    + size + ", " + maxEntrySize + ")");
         }
     }
 }

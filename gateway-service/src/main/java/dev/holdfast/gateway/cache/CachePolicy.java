@@ -16,23 +16,26 @@ import java.util.TreeMap;
 import org.springframework.http.HttpHeaders;
 
 /**
- * What a cache that many users share may keep (RFC 9111, 3), and what it may do with it. Only what says itself that it may
- * be kept is: an answer without a word about it may be meant for the one user who asked.
+ * Decides which responses a shared cache may store and how it may use them (RFC 9111, section 3). Only explicitly
+ * cacheable responses are stored, because a response without cache directives may be specific to one client.
  */
 final class CachePolicy {
 
-    /** Whose meaning for caches is known, and which aren't failures. */
-    private static final Set<Integer> KEPT = Set.of(200, 203, 204, 300, 301, 302, 307, 308, 404, 410);
+    /** Statuses with defined caching semantics that do not indicate a failure. */
+    private static final Set<Integer> CACHEABLE_STATUSES = Set.of(200, 203, 204, 300, 301, 302, 307, 308, 404, 410);
 
-    /** With them a request asks for something else than the whole answer, or for a node's own word. */
-    private static final List<String> PASSED_BY =
+    /** Request headers that ask for a partial response, or for a precondition that only a node can evaluate. */
+    private static final List<String> BYPASS_HEADERS =
             List.of(HttpHeaders.RANGE, HttpHeaders.IF_RANGE, HttpHeaders.IF_MATCH, HttpHeaders.IF_UNMODIFIED_SINCE);
 
-    /** What varies by one of them is for one user: gateways tell nodes by these headers who asks, whatever the request itself says. */
-    private static final Set<String> FOR_ONE_USER = Set.of("*", "x-forwarded-for", "forwarded");
+    /**
+     * A response that varies by one of these is specific to one client: the gateway sets these headers to the client's
+     * address, regardless of what the request contains.
+     */
+    private static final Set<String> PER_CLIENT_HEADERS = Set.of("*", "x-forwarded-for", "forwarded");
 
-    /** They are of one connection, or made anew for each answer that is given. */
-    private static final List<String> NOT_KEPT = List.of(
+    /** Headers that are connection-specific, or generated each time the response is served. */
+    private static final List<String> UNSTORED_HEADERS = List.of(
             HttpHeaders.CONNECTION,
             "Keep-Alive",
             HttpHeaders.PROXY_AUTHENTICATE,
@@ -44,8 +47,8 @@ final class CachePolicy {
             HttpHeaders.UPGRADE,
             HttpHeaders.AGE);
 
-    /** They tell of the body, and a 304 has none. */
-    private static final List<String> OF_BODY =
+    /** Headers that describe the body, which a 304 response does not have. */
+    private static final List<String> BODY_HEADERS =
             List.of(HttpHeaders.CONTENT_LENGTH, HttpHeaders.CONTENT_ENCODING, HttpHeaders.CONTENT_RANGE);
 
     /** IMF-fixdate (RFC 9110, section 5.6.7). The JDK's RFC 1123 format also accepts offsets and single digits. */
@@ -57,37 +60,38 @@ final class CachePolicy {
 
     private CachePolicy() {}
 
-    /** Whether a GET or HEAD has nothing to do with the cache. */
-    static boolean passesBy(HttpHeaders request, CacheControl control) {
-        return control.has("no-store") || PASSED_BY.stream().anyMatch(request::containsHeader);
+    /** Returns whether a GET or HEAD request bypasses the cache. */
+    static boolean shouldBypass(HttpHeaders request, CacheControl control) {
+        return control.has("no-store") || BYPASS_HEADERS.stream().anyMatch(request::containsHeader);
     }
 
-    /** Whether the status tells of the page, and not only of this request or of trouble. */
-    static boolean isOfPage(int status) {
-        return KEPT.contains(status);
+    /** Returns whether the status describes the resource, rather than this particular request or a failure. */
+    static boolean isCacheableStatus(int status) {
+        return CACHEABLE_STATUSES.contains(status);
     }
 
     /**
-     * How an answer to a GET may be kept; empty when it may not.
+     * Returns the freshness of a response to a GET request, or empty if the response must not be stored.
      *
-     * @param received when it came, for answers that have no date
+     * @param received arrival time, used if the response has no {@code Date}
      */
-    static Optional<Freshness> freshness(HttpHeaders request, int status, HttpHeaders answer, Instant received) {
-        CacheControl control = control(answer);
-        if (!KEPT.contains(status)
+    static Optional<Freshness> freshness(HttpHeaders request, int status, HttpHeaders response, Instant received) {
+        CacheControl control = control(response);
+        if (!CACHEABLE_STATUSES.contains(status)
                 || control.has("no-store")
                 || control.has("private")
-                || answer.containsHeader(HttpHeaders.SET_COOKIE)
-                || variesBy(answer).stream().anyMatch(FOR_ONE_USER::contains)
-                || (request.containsHeader(HttpHeaders.AUTHORIZATION) && !isForAuthorized(control))) {
+                || response.containsHeader(HttpHeaders.SET_COOKIE)
+                || varyHeaders(response).stream().anyMatch(PER_CLIENT_HEADERS::contains)
+                || (request.containsHeader(HttpHeaders.AUTHORIZATION) && !isSharedDespiteAuthorization(control))) {
             return Optional.empty();
         }
-        Optional<Duration> said = lifetime(control, answer, received);
-        boolean validated = answer.containsHeader(HttpHeaders.ETAG) || answer.containsHeader(HttpHeaders.LAST_MODIFIED);
-        boolean allowed = said.isPresent() || control.has("public") || control.has("no-cache");
-        Duration lifetime = control.has("no-cache") ? Duration.ZERO : said.orElse(Duration.ZERO);
+        Optional<Duration> declared = lifetime(control, response, received);
+        boolean hasValidator =
+                response.containsHeader(HttpHeaders.ETAG) || response.containsHeader(HttpHeaders.LAST_MODIFIED);
+        boolean allowed = declared.isPresent() || control.has("public") || control.has("no-cache");
+        Duration lifetime = control.has("no-cache") ? Duration.ZERO : declared.orElse(Duration.ZERO);
         Freshness freshness = withStaleness(lifetime, control);
-        boolean useful = validated
+        boolean useful = hasValidator
                 || lifetime.isPositive()
                 || freshness.whileRevalidate().isPositive()
                 || freshness.ifError().map(Duration::isPositive).orElse(true);
@@ -103,35 +107,35 @@ final class CachePolicy {
         return CacheControl.targeted(response.getOrEmpty("CDN-Cache-Control"));
     }
 
-    /** How old an answer was already when it came, by what caches on its way say. */
-    static Duration age(HttpHeaders answer) {
-        return Optional.ofNullable(answer.getFirst(HttpHeaders.AGE))
+    /** Returns the response's age on arrival, as reported by upstream caches. */
+    static Duration age(HttpHeaders response) {
+        return Optional.ofNullable(response.getFirst(HttpHeaders.AGE))
                 .flatMap(age -> CacheControl.of(List.of("age=" + age)).seconds("age"))
                 .orElse(Duration.ZERO);
     }
 
-    private static Optional<Duration> lifetime(CacheControl control, HttpHeaders answer, Instant received) {
+    private static Optional<Duration> lifetime(CacheControl control, HttpHeaders response, Instant received) {
         return control.seconds("s-maxage")
                 .or(() -> control.seconds("max-age"))
-                .or(() -> Optional.ofNullable(answer.get(HttpHeaders.EXPIRES))
-                        .filter(expires -> targeted(answer).isEmpty())
+                .or(() -> Optional.ofNullable(response.get(HttpHeaders.EXPIRES))
+                        .filter(expires -> targeted(response).isEmpty())
                         // Repeated headers join to an invalid date, which means stale (RFC 9111, section 4.2.1).
-                        .map(expires -> between(date(answer).orElse(received), String.join(", ", expires))));
+                        .map(expires -> between(date(response).orElse(received), String.join(", ", expires))));
     }
 
-    private static Optional<Instant> date(HttpHeaders answer) {
-        return Optional.ofNullable(answer.getFirst(HttpHeaders.DATE)).flatMap(CachePolicy::instant);
+    private static Optional<Instant> date(HttpHeaders response) {
+        return Optional.ofNullable(response.getFirst(HttpHeaders.DATE)).flatMap(CachePolicy::parseDate);
     }
 
-    /** Something else than a date, such as 0, means that the time is over. */
+    /** An invalid date, such as 0, means that the response has already expired. */
     private static Duration between(Instant date, String expires) {
-        return instant(expires)
+        return parseDate(expires)
                 .map(end -> Duration.between(date, end))
                 .filter(Duration::isPositive)
                 .orElse(Duration.ZERO);
     }
 
-    private static Optional<Instant> instant(String date) {
+    private static Optional<Instant> parseDate(String date) {
         try {
             return Optional.of(Instant.from(HTTP_DATE.parse(date)));
         } catch (DateTimeParseException notADate) {
@@ -140,69 +144,71 @@ final class CachePolicy {
     }
 
     /**
-     * An answer that was to be asked for each time is never given otherwise, unless it says so itself. {@code s-maxage} forbids
-     * stale answers too, but who adds how long they may be given means it.
+     * A response that always needs revalidation is served stale only if it explicitly allows that. {@code s-maxage}
+     * also forbids stale responses, but explicit {@code stale-*} directives override it.
      */
     private static Freshness withStaleness(Duration lifetime, CacheControl control) {
-        boolean never = control.has("no-cache") || control.has("must-revalidate") || control.has("proxy-revalidate");
-        if (never) {
+        boolean neverStale =
+                control.has("no-cache") || control.has("must-revalidate") || control.has("proxy-revalidate");
+        if (neverStale) {
             return new Freshness(lifetime, Duration.ZERO, Optional.of(Duration.ZERO));
         }
-        boolean onlyIfSaid = control.has("s-maxage") || !(lifetime.isPositive() || control.has("public"));
+        boolean onlyIfExplicit = control.has("s-maxage") || !(lifetime.isPositive() || control.has("public"));
         return new Freshness(
                 lifetime,
                 control.seconds("stale-while-revalidate").orElse(Duration.ZERO),
-                control.seconds("stale-if-error").or(() -> onlyIfSaid ? Optional.of(Duration.ZERO) : Optional.empty()));
+                control.seconds("stale-if-error")
+                        .or(() -> onlyIfExplicit ? Optional.of(Duration.ZERO) : Optional.empty()));
     }
 
-    /** Whether an answer may be given to other users than the one whose authorization it was made for, and the reverse. */
-    static boolean isForAuthorized(CacheControl answer) {
-        return answer.has("public") || answer.has("s-maxage") || answer.has("must-revalidate");
+    /** Returns whether the response may be stored for, and served to, requests with an {@code Authorization} header. */
+    static boolean isSharedDespiteAuthorization(CacheControl response) {
+        return response.has("public") || response.has("s-maxage") || response.has("must-revalidate");
     }
 
-    /** The names of the request's headers that the answer depends on, in lower case. */
-    static List<String> variesBy(HttpHeaders answer) {
-        List<String> said = named(answer);
-        // Many servers forget to say so, and who can't read it must not get it.
-        return said.isEmpty() && answer.containsHeader(HttpHeaders.CONTENT_ENCODING)
+    /** Returns the lowercase names of the request headers that the response depends on. */
+    static List<String> varyHeaders(HttpHeaders response) {
+        List<String> declared = parseVary(response);
+        // Many servers omit this Vary header, and a client must not receive an encoding that it cannot decode.
+        return declared.isEmpty() && response.containsHeader(HttpHeaders.CONTENT_ENCODING)
                 ? List.of("accept-encoding")
-                : said;
+                : declared;
     }
 
-    private static List<String> named(HttpHeaders answer) {
-        return answer.getOrEmpty(HttpHeaders.VARY).stream()
+    private static List<String> parseVary(HttpHeaders response) {
+        return response.getOrEmpty(HttpHeaders.VARY).stream()
                 .flatMap(line -> List.of(line.toLowerCase(Locale.ROOT).split(",")).stream())
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .toList();
     }
 
-    /** What the request says in these headers; requests with equal selections get the same answer. */
-    static Map<String, List<String>> selection(Collection<String> names, HttpHeaders request) {
-        Map<String, List<String>> selection = new TreeMap<>();
-        names.forEach(name -> selection.put(name, List.copyOf(request.getOrEmpty(name))));
-        return selection;
+    /** Returns the request's values of these headers. Requests with equal values receive the same response. */
+    static Map<String, List<String>> varyValues(Collection<String> names, HttpHeaders request) {
+        Map<String, List<String>> varyValues = new TreeMap<>();
+        names.forEach(name -> varyValues.put(name, List.copyOf(request.getOrEmpty(name))));
+        return varyValues;
     }
 
-    /** The headers that are kept of an answer. */
-    static HttpHeaders kept(HttpHeaders answer) {
-        HttpHeaders kept = new HttpHeaders();
-        answer.forEach(kept::addAll);
-        answer.getOrEmpty(HttpHeaders.CONNECTION).stream()
+    /** Returns the response headers to store. */
+    static HttpHeaders storedHeaders(HttpHeaders response) {
+        HttpHeaders stored = new HttpHeaders();
+        response.forEach(stored::addAll);
+        response.getOrEmpty(HttpHeaders.CONNECTION).stream()
                 .flatMap(line -> List.of(line.split(",")).stream())
                 .map(String::strip)
-                .forEach(kept::remove);
-        NOT_KEPT.forEach(kept::remove);
-        return kept;
+                .forEach(stored::remove);
+        UNSTORED_HEADERS.forEach(stored::remove);
+        return stored;
     }
 
-    /** The headers of a kept answer that a node has found still right, with what it said then (RFC 9111, 3.2). */
-    static HttpHeaders renewed(HttpHeaders kept, HttpHeaders notModified) {
-        HttpHeaders said = kept(notModified);
-        OF_BODY.forEach(said::remove);
-        HttpHeaders renewed = new HttpHeaders();
-        renewed.addAll(kept);
-        said.forEach(renewed::put);
-        return renewed;
+    /** Returns the stored headers, updated with those of a 304 response (RFC 9111, section 3.2). */
+    static HttpHeaders revalidatedHeaders(HttpHeaders stored, HttpHeaders notModified) {
+        HttpHeaders declared = storedHeaders(notModified);
+        BODY_HEADERS.forEach(declared::remove);
+        HttpHeaders updated = new HttpHeaders();
+        updated.addAll(stored);
+        declared.forEach(updated::put);
+        return updated;
     }
 }

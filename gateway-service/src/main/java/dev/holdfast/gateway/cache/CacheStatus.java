@@ -2,41 +2,41 @@ package dev.holdfast.gateway.cache;
 
 import java.time.Duration;
 
-/** The words of a {@code Cache-Status} header (RFC 9211) by which users learn what the cache did. */
+/** Builds values of the {@code Cache-Status} header (RFC 9211), which reports how the cache handled a request. */
 final class CacheStatus {
 
     static final String HEADER = "Cache-Status";
 
     private static final String CACHE = "holdfast";
 
-    /** Why a request went to a node. */
-    enum Forwarded {
+    /** The reason that a request was forwarded to a node. */
+    enum ForwardReason {
         URI_MISS("uri-miss"),
         STALE("stale"),
-        /** The user wanted a newer answer than there was. */
+        /** The client required a fresher response than the cached one. */
         REQUEST("request");
 
-        private final String word;
+        private final String token;
 
-        Forwarded(String word) {
-            this.word = word;
+        ForwardReason(String token) {
+            this.token = token;
         }
     }
 
     private CacheStatus() {}
 
-    /** Given from the cache, for so much longer; less than nothing when its time is over. */
-    static String hit(Duration left) {
-        return CACHE + "; hit; ttl=" + left.toSeconds();
+    /** Describes a cache hit. The TTL is negative if the response is stale. */
+    static String hit(Duration ttl) {
+        return CACHE + "; hit; ttl=" + ttl.toSeconds();
     }
 
-    /** A node was asked whether the answer is still right, and said so. */
-    static String validated(Forwarded why, Duration left) {
-        return CACHE + "; fwd=" + why.word + "; fwd-status=304; ttl=" + left.toSeconds();
+    /** Describes a cached response that a node has revalidated. */
+    static String validated(ForwardReason reason, Duration ttl) {
+        return CACHE + "; fwd=" + reason.token + "; fwd-status=304; ttl=" + ttl.toSeconds();
     }
 
-    /** A node's own answer. */
-    static String forwarded(Forwarded why, boolean kept) {
-        return CACHE + "; fwd=" + why.word + (kept ? "; stored" : "");
+    /** Describes a response that was forwarded from a node. */
+    static String forwarded(ForwardReason reason, boolean stored) {
+        return CACHE + "; fwd=" + reason.token + (stored ? "; stored" : "");
     }
 }

@@ -2,14 +2,14 @@ package dev.holdfast.gateway.cache;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.gateway.cache.CacheStatus.Forwarded;
-import dev.holdfast.gateway.cache.Fills.Fill;
-import dev.holdfast.gateway.cache.Freshness.Use;
+import dev.holdfast.gateway.cache.CacheStatus.ForwardReason;
+import dev.holdfast.gateway.cache.Freshness.Usability;
+import dev.holdfast.gateway.cache.RequestCoalescer.Fetch;
 import dev.holdfast.gateway.routing.RouteMatch;
-import dev.holdfast.gateway.stage.BodyCopy;
-import dev.holdfast.gateway.stage.Forwarding;
-import dev.holdfast.gateway.stage.OwnAnswer;
-import dev.holdfast.gateway.stage.OwnExchange;
+import dev.holdfast.gateway.stage.BodyCopier;
+import dev.holdfast.gateway.stage.ForwardingChain;
+import dev.holdfast.gateway.stage.Subrequest;
+import dev.holdfast.gateway.stage.SubrequestResponse;
 import dev.holdfast.model.topology.CacheSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -34,344 +34,363 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
 
 /**
- * A GET or HEAD of a cluster that declares a cache. Its user gets one answer: a kept one, or a node's as it comes. Where a
- * kept one may be given when nodes fail, the user waits for a node no longer than for one try, and the node's answer is
- * still kept when it comes later.
+ * Handles one GET or HEAD request to a cluster with a cache. The client receives either a cached response or a node's
+ * streamed response. If a stale response may be served on errors, the client waits no longer than one attempt, and a
+ * response that arrives later is still cached.
  */
 final class CachedRequest {
 
     private static final Logger log = LoggerFactory.getLogger(CachedRequest.class);
 
-    /** In whose place a kept answer is better (RFC 5861, 4). */
-    private static final Set<Integer> FAILURES = Set.of(500, 502, 503, 504);
+    /** Statuses for which a stale response is served instead (RFC 5861, section 4). */
+    private static final Set<Integer> FAILURE_STATUSES = Set.of(500, 502, 503, 504);
 
     private final ResponseCache cache;
-    private final Asked asked;
+    private final ClientRequest incoming;
     private final CacheSettings settings;
-    private final PageKey key;
+    private final CacheKey key;
     private final HttpHeaders headers;
     private final boolean head;
-    private final long begunAt;
-    private final AtomicReference<@Nullable Giver> giver = new AtomicReference<>();
+    private final long startedAt;
+    private final AtomicReference<@Nullable ResponseSource> source = new AtomicReference<>();
 
-    /** What came in, and where it would go without a cache. */
-    record Asked(ServerWebExchange exchange, RouteMatch match, Forwarding next, CacheControl control) {}
+    /** The client's request, and the next forwarding stage. */
+    record ClientRequest(ServerWebExchange exchange, RouteMatch match, ForwardingChain next, CacheControl control) {}
 
-    /** Whose answer the user gets; the first has the word. */
-    private enum Giver {
+    /** The source of the client's response. The first one to be selected wins. */
+    private enum ResponseSource {
         NODE,
         CACHE
     }
 
-    CachedRequest(ResponseCache cache, Asked asked, CacheSettings settings) {
+    CachedRequest(ResponseCache cache, ClientRequest incoming, CacheSettings settings) {
         this.cache = cache;
-        this.asked = asked;
+        this.incoming = incoming;
         this.settings = settings;
-        ServerHttpRequest request = asked.exchange().getRequest();
-        this.key = cache.key(request, asked.match());
+        ServerHttpRequest request = incoming.exchange().getRequest();
+        this.key = cache.key(request, incoming.match());
         this.headers = request.getHeaders();
         this.head = request.getMethod().equals(HttpMethod.HEAD);
-        this.begunAt = now();
+        this.startedAt = now();
     }
 
     private long now() {
         return cache.clocks().nano().getAsLong();
     }
 
-    Mono<Void> answer() {
-        StoredAnswer kept = cache.store().find(key, headers);
-        Use use = use(kept);
-        if (kept != null && use == Use.FRESH) {
-            return give(kept);
+    Mono<Void> respond() {
+        CachedResponse cached = cache.store().find(key, headers);
+        Usability usability = usability(cached);
+        if (cached != null && usability == Usability.FRESH) {
+            return serveCached(cached);
         }
-        if (asked.control().has("only-if-cached")) {
+        if (incoming.control().has("only-if-cached")) {
             return Mono.error(new ProblemException(
-                    ProblemCode.GATEWAY_TIMEOUT, "The cache has no answer, and only a cached one was wanted."));
+                    ProblemCode.GATEWAY_TIMEOUT,
+                    "The request specifies only-if-cached, and the cache has no fresh response."));
         }
-        if (!isLikeOthers(kept, use)) {
-            return ask(kept, use, null);
+        if (!canCoalesce(cached, usability)) {
+            return fetch(cached, usability, null);
         }
-        Fill mine = cache.fills().of(new Fills.Wanted(key, cache.store().selection(key, headers)), begunAt);
-        Fill other = cache.fills().begin(mine);
-        return other == null ? ask(kept, use, mine) : waitFor(other, kept, use);
+        Fetch ownFetch = cache.coalescer()
+                .newFetch(new RequestCoalescer.FetchKey(key, cache.store().varyValues(key, headers)), startedAt);
+        Fetch otherFetch = cache.coalescer().startOrJoin(ownFetch);
+        return otherFetch == null ? fetch(cached, usability, ownFetch) : awaitFetch(otherFetch, cached, usability);
     }
 
-    /** Whether one answer would likely do for this request and others for the page. */
-    private boolean isLikeOthers(@Nullable StoredAnswer kept, Use use) {
-        boolean getsWhole = (kept != null && kept.hasValidator())
+    /** Returns whether one response is likely to satisfy both this request and others for the same URI. */
+    private boolean canCoalesce(@Nullable CachedResponse cached, Usability usability) {
+        boolean getsFullResponse = (cached != null && cached.hasValidator())
                 || !(headers.containsHeader(HttpHeaders.IF_NONE_MATCH)
                         || headers.containsHeader(HttpHeaders.IF_MODIFIED_SINCE));
-        boolean lasts = kept == null || kept.freshness().lifetime().isPositive() || use == Use.STALE_WHILE_REVALIDATE;
+        boolean reusable = cached == null
+                || cached.freshness().lifetime().isPositive()
+                || usability == Usability.STALE_WHILE_REVALIDATE;
         return !head
-                && getsWhole
-                && lasts
-                && asked.control().directives().isEmpty()
+                && getsFullResponse
+                && reusable
+                && incoming.control().directives().isEmpty()
                 && !headers.containsHeader(HttpHeaders.AUTHORIZATION)
-                && !cache.store().isNotKept(key);
+                && !cache.store().isUncacheable(key);
     }
 
-    private Use use(@Nullable StoredAnswer kept) {
-        return kept == null
-                ? Use.IF_VALIDATED
-                : kept.freshness().use(kept.age(now()), asked.control(), settings.staleIfError());
+    private Usability usability(@Nullable CachedResponse cached) {
+        return cached == null
+                ? Usability.MUST_REVALIDATE
+                : cached.freshness().usability(cached.age(now()), incoming.control(), settings.staleIfError());
     }
 
-    /** How long an answer may let others, or a user who could have an older one, wait. */
-    private Duration patience() {
-        return asked.match().cluster().settings().retries().slowResponseTime();
+    /** Returns how long a fetch may delay coalesced requests, or a client that could be served a stale response. */
+    private Duration maxWait() {
+        return incoming.match().cluster().settings().retries().slowResponseTime();
     }
 
-    private Mono<Void> waitFor(Fill other, @Nullable StoredAnswer kept, Use use) {
-        if (kept != null && use == Use.STALE_WHILE_REVALIDATE) {
-            return give(kept);
+    private Mono<Void> awaitFetch(Fetch otherFetch, @Nullable CachedResponse cached, Usability usability) {
+        if (cached != null && usability == Usability.STALE_WHILE_REVALIDATE) {
+            return serveCached(cached);
         }
-        // Who comes late to an answer that is slow doesn't wait for it as long again.
-        Duration left = patience().minusNanos(Math.max(now() - begunAt, now() - other.begunAt()));
-        return other.ended(left).flatMap(changes -> {
-            if (changes) {
-                return answer();
+        // A request that joins a slow fetch waits only for the remainder of that fetch's time.
+        Duration remaining = maxWait().minusNanos(Math.max(now() - startedAt, now() - otherFetch.startedAt()));
+        return otherFetch.awaitCompletion(remaining).flatMap(lookUpAgain -> {
+            if (lookUpAgain) {
+                return respond();
             }
-            return kept != null && use == Use.STALE_IF_ERROR ? give(kept) : ask(kept, use, null);
+            return cached != null && usability == Usability.STALE_IF_ERROR
+                    ? serveCached(cached)
+                    : fetch(cached, usability, null);
         });
     }
 
-    /** @param mine is ended when it is known what becomes of the answer; null when nobody waits for it */
-    private Mono<Void> ask(@Nullable StoredAnswer kept, Use use, @Nullable Fill mine) {
-        Answer answer = new Answer(kept, use, mine);
-        Mono<Void> answered = asked.next()
-                .forward(new OwnExchange(asked.exchange(), request(kept), answer), asked.match())
-                .doFinally(signal -> answer.ends(signal == SignalType.CANCEL));
-        if (kept == null || use == Use.IF_VALIDATED) {
-            return answered;
+    /**
+     * Forwards the request to a node.
+     *
+     * @param ownFetch completed once it is known whether the response is cached; null if the request is not coalesced
+     */
+    private Mono<Void> fetch(@Nullable CachedResponse cached, Usability usability, @Nullable Fetch ownFetch) {
+        UpstreamResponse response = new UpstreamResponse(cached, usability, ownFetch);
+        Mono<Void> fetched = incoming.next()
+                .forward(new Subrequest(incoming.exchange(), upstreamRequest(cached), response), incoming.match())
+                .doFinally(signal -> response.releaseWaiters(signal == SignalType.CANCEL));
+        if (cached == null || usability == Usability.MUST_REVALIDATE) {
+            return fetched;
         }
-        if (use == Use.STALE_WHILE_REVALIDATE && !head) {
-            takes(Giver.CACHE);
-            var _ = answered.subscribe(nothing -> {}, e -> log.debug("no newer answer for {}", key, e));
-            return give(kept);
+        if (usability == Usability.STALE_WHILE_REVALIDATE && !head) {
+            trySelect(ResponseSource.CACHE);
+            var _ = fetched.subscribe(nothing -> {}, e -> log.debug("Background revalidation of {} failed", key, e));
+            return serveCached(cached);
         }
-        return orKept(answered, kept);
+        return withStaleFallback(fetched, cached);
     }
 
-    /** The nodes' answer, or the kept one when they fail or take too long; they then go on for the cache's sake. */
-    private Mono<Void> orKept(Mono<Void> answered, StoredAnswer kept) {
-        CompletableFuture<@Nullable Void> underWay = answered.toFuture();
-        Mono<Void> fromNode = Mono.fromFuture(underWay, true)
-                .then(Mono.defer(() -> isGivenByCache() ? Mono.<Void>never() : Mono.empty()))
+    /**
+     * Serves the node's response, or the stale one on failure or timeout. A slow fetch continues, to update the cache.
+     */
+    private Mono<Void> withStaleFallback(Mono<Void> fetched, CachedResponse cached) {
+        CompletableFuture<@Nullable Void> inFlight = fetched.toFuture();
+        Mono<Void> fromNode = Mono.fromFuture(inFlight, true)
+                .then(Mono.defer(() -> isServedFromCache() ? Mono.<Void>never() : Mono.empty()))
                 .onErrorResume(e -> {
-                    log.debug("no better answer for {}", key, e);
-                    if (takes(Giver.CACHE)) {
-                        return give(kept);
+                    log.debug("Revalidation of {} failed", key, e);
+                    if (trySelect(ResponseSource.CACHE)) {
+                        return serveCached(cached);
                     }
-                    return isGivenByCache() ? Mono.never() : Mono.error(e);
+                    return isServedFromCache() ? Mono.never() : Mono.error(e);
                 });
-        Mono<Void> late = Mono.delay(patience(), cache.clocks().timer())
-                .flatMap(tick -> takes(Giver.CACHE) ? give(kept) : Mono.never());
-        return Mono.firstWithSignal(fromNode, late).doOnCancel(() -> underWay.cancel(true));
+        Mono<Void> onTimeout = Mono.delay(maxWait(), cache.clocks().timer())
+                .flatMap(tick -> trySelect(ResponseSource.CACHE) ? serveCached(cached) : Mono.never());
+        return Mono.firstWithSignal(fromNode, onTimeout).doOnCancel(() -> inFlight.cancel(true));
     }
 
-    private boolean isGivenByCache() {
-        return giver.get() == Giver.CACHE;
+    private boolean isServedFromCache() {
+        return source.get() == ResponseSource.CACHE;
     }
 
-    private boolean takes(Giver one) {
-        return giver.compareAndSet(null, one);
+    private boolean trySelect(ResponseSource candidate) {
+        return source.compareAndSet(null, candidate);
     }
 
-    private Mono<Void> give(StoredAnswer kept) {
-        Duration left = left(kept);
-        String outcome = left.isPositive() ? "cached" : "stale";
-        return write(kept, CacheStatus.hit(left))
+    private Mono<Void> serveCached(CachedResponse cached) {
+        Duration remaining = remainingTtl(cached);
+        String outcome = remaining.isPositive() ? "cached" : "stale";
+        return write(cached, CacheStatus.hit(remaining))
                 .doFinally(signal ->
-                        cache.meters().requestEnded(asked.match().cluster().id(), outcome, now() - begunAt));
+                        cache.meters().recordRequest(incoming.match().cluster().id(), outcome, now() - startedAt));
     }
 
-    private Duration left(StoredAnswer answer) {
-        return answer.freshness().lifetime().minus(answer.age(now()));
+    private Duration remainingTtl(CachedResponse response) {
+        return response.freshness().lifetime().minus(response.age(now()));
     }
 
-    /** Writes a kept answer, or that it is what the user has already. */
-    private Mono<Void> write(StoredAnswer kept, String status) {
-        ServerWebExchange exchange = asked.exchange();
-        ServerHttpResponse response = exchange.getResponse();
-        HttpHeaders answer = response.getHeaders();
-        answer.addAll(kept.headers());
-        answer.set(HttpHeaders.AGE, Long.toString(kept.age(now()).toSeconds()));
-        answer.add(CacheStatus.HEADER, status);
-        response.setRawStatusCode(kept.status());
-        boolean isOk = kept.status() == HttpStatus.OK.value();
-        Instant modified = Instant.ofEpochMilli(kept.headers().getLastModified());
-        if (isOk && exchange.checkNotModified(kept.headers().getETag(), modified)) {
-            answer.remove(HttpHeaders.CONTENT_LENGTH);
-            return response.setComplete();
+    /** Writes a cached response, or 304 if the client already has it. */
+    private Mono<Void> write(CachedResponse cached, String status) {
+        ServerWebExchange exchange = incoming.exchange();
+        ServerHttpResponse clientResponse = exchange.getResponse();
+        HttpHeaders response = clientResponse.getHeaders();
+        response.addAll(cached.headers());
+        response.set(HttpHeaders.AGE, Long.toString(cached.age(now()).toSeconds()));
+        response.add(CacheStatus.HEADER, status);
+        clientResponse.setRawStatusCode(cached.status());
+        boolean isOk = cached.status() == HttpStatus.OK.value();
+        Instant modified = Instant.ofEpochMilli(cached.headers().getLastModified());
+        if (isOk && exchange.checkNotModified(cached.headers().getETag(), modified)) {
+            response.remove(HttpHeaders.CONTENT_LENGTH);
+            return clientResponse.setComplete();
         }
-        if (kept.status() == HttpStatus.NO_CONTENT.value()) {
-            return response.setComplete();
+        if (cached.status() == HttpStatus.NO_CONTENT.value()) {
+            return clientResponse.setComplete();
         }
-        answer.setContentLength(kept.body().length);
-        return response.writeWith(Mono.just(response.bufferFactory().wrap(kept.body())));
+        response.setContentLength(cached.body().length);
+        return clientResponse.writeWith(Mono.just(clientResponse.bufferFactory().wrap(cached.body())));
     }
 
-    /** What nodes are asked. Where there is a kept answer it may outlive the user's own request. */
-    private ServerHttpRequest request(@Nullable StoredAnswer kept) {
-        ServerHttpRequest request = asked.exchange().getRequest();
-        if (kept == null) {
+    /** Builds the request for the node. If there is a cached response, it may outlive the client's request. */
+    private ServerHttpRequest upstreamRequest(@Nullable CachedResponse cached) {
+        ServerHttpRequest request = incoming.exchange().getRequest();
+        if (cached == null) {
             return request;
         }
         InetSocketAddress client = request.getRemoteAddress();
-        ServerHttpRequest.Builder lasting =
+        ServerHttpRequest.Builder detached =
                 client == null ? request.mutate() : request.mutate().remoteAddress(client);
-        if (head || !kept.hasValidator()) {
-            return lasting.build();
+        if (head || !cached.hasValidator()) {
+            return detached.build();
         }
-        HttpHeaders known = kept.headers();
-        return lasting.headers(all -> {
+        HttpHeaders cachedHeaders = cached.headers();
+        return detached.headers(all -> {
                     all.remove(HttpHeaders.IF_NONE_MATCH);
                     all.remove(HttpHeaders.IF_MODIFIED_SINCE);
-                    Optional.ofNullable(known.getFirst(HttpHeaders.ETAG))
+                    Optional.ofNullable(cachedHeaders.getFirst(HttpHeaders.ETAG))
                             .ifPresent(tag -> all.set(HttpHeaders.IF_NONE_MATCH, tag));
-                    Optional.ofNullable(known.getFirst(HttpHeaders.LAST_MODIFIED))
+                    Optional.ofNullable(cachedHeaders.getFirst(HttpHeaders.LAST_MODIFIED))
                             .ifPresent(date -> all.set(HttpHeaders.IF_MODIFIED_SINCE, date));
                 })
                 .build();
     }
 
-    /** What a node answers. */
-    private final class Answer extends OwnAnswer {
+    /** Receives the node's response. */
+    private final class UpstreamResponse extends SubrequestResponse {
 
-        private final @Nullable StoredAnswer kept;
-        private final Use use;
-        private final @Nullable Fill mine;
-        private final long askedAt = now();
+        private final @Nullable CachedResponse cached;
+        private final Usability usability;
+        private final @Nullable Fetch ownFetch;
+        private final long requestedAt = now();
 
-        Answer(@Nullable StoredAnswer kept, Use use, @Nullable Fill mine) {
-            super(asked.exchange().getResponse().bufferFactory());
-            this.kept = kept;
-            this.use = use;
-            this.mine = mine;
+        UpstreamResponse(@Nullable CachedResponse cached, Usability usability, @Nullable Fetch ownFetch) {
+            super(incoming.exchange().getResponse().bufferFactory());
+            this.cached = cached;
+            this.usability = usability;
+            this.ownFetch = ownFetch;
         }
 
         @Override
         protected boolean isAwaited() {
-            return !isGivenByCache();
+            return !isServedFromCache();
         }
 
         @Override
-        protected boolean isForUser() {
-            return kept == null || use == Use.IF_VALIDATED || giver.get() == Giver.NODE;
+        protected boolean isForClient() {
+            return cached == null || usability == Usability.MUST_REVALIDATE || source.get() == ResponseSource.NODE;
         }
 
         @Override
-        protected boolean isOfCopy() {
+        protected boolean isMirrored() {
             return false;
         }
 
-        /** Tells those who wait for it whether they have to look anew. */
-        void ends(boolean changes) {
-            if (mine != null) {
-                mine.end(changes);
+        /** Notifies coalesced requests whether they must repeat the cache lookup. */
+        void releaseWaiters(boolean lookUpAgain) {
+            if (ownFetch != null) {
+                ownFetch.complete(lookUpAgain);
             }
         }
 
         @Override
-        protected Mono<Void> take(Flux<DataBuffer> body) {
-            if (status() == HttpStatus.NOT_MODIFIED.value() && kept != null && kept.hasValidator() && !head) {
-                return body.doOnNext(DataBufferUtils::release).then(Mono.defer(() -> stillRight(kept)));
+        protected Mono<Void> handleBody(Flux<DataBuffer> body) {
+            if (status() == HttpStatus.NOT_MODIFIED.value() && cached != null && cached.hasValidator() && !head) {
+                return body.doOnNext(DataBufferUtils::release).then(Mono.defer(() -> onNotModified(cached)));
             }
-            if (kept != null && use != Use.IF_VALIDATED && FAILURES.contains(status())) {
-                return Mono.error(new UnwantedAnswerException(status()));
+            if (cached != null && usability != Usability.MUST_REVALIDATE && FAILURE_STATUSES.contains(status())) {
+                return Mono.error(new DiscardedResponseException(status()));
             }
-            return isKeepable() ? passOn(copied(body), true) : passOn(body, false);
+            return checkCacheable() ? forwardToClient(copyToCache(body), true) : forwardToClient(body, false);
         }
 
-        private Mono<Void> stillRight(StoredAnswer old) {
-            Optional<StoredAnswer> renewed =
-                    stored(CachePolicy.renewed(old.headers(), getHeaders()), old.status(), old.body());
-            keep(renewed);
-            StoredAnswer now = renewed.orElse(old);
-            if (!takes(Giver.NODE)) {
+        private Mono<Void> onNotModified(CachedResponse old) {
+            Optional<CachedResponse> revalidated = toCachedResponse(
+                    CachePolicy.revalidatedHeaders(old.headers(), getHeaders()), old.status(), old.body());
+            updateCache(revalidated);
+            CachedResponse current = revalidated.orElse(old);
+            if (!trySelect(ResponseSource.NODE)) {
                 return Mono.empty();
             }
-            changeForUserLast();
-            return write(now, CacheStatus.validated(why(), left(now)));
+            applyClientHeadersOnCommit();
+            return write(current, CacheStatus.validated(forwardReason(), remainingTtl(current)));
         }
 
-        /** After the headers of the answer itself are there. */
-        private void changeForUserLast() {
-            ServerHttpResponse response = asked.exchange().getResponse();
-            response.beforeCommit(() -> Mono.fromRunnable(() -> changeForUser(response.getHeaders())));
+        /** Applies client-specific headers last, after the response's own headers have been set. */
+        private void applyClientHeadersOnCommit() {
+            ServerHttpResponse clientResponse = incoming.exchange().getResponse();
+            clientResponse.beforeCommit(() -> Mono.fromRunnable(() -> applyClientHeaders(clientResponse.getHeaders())));
         }
 
-        private boolean isKeepable() {
-            if (head || !CachePolicy.isOfPage(status())) {
+        private boolean checkCacheable() {
+            if (head || !CachePolicy.isCacheableStatus(status())) {
                 return false;
             }
-            boolean keepable = !isStreamed()
-                    && cache.store().takes(getHeaders().getContentLength())
+            boolean cacheable = !isStreamed()
+                    && cache.store().fitsEntry(getHeaders().getContentLength())
                     && freshness(getHeaders(), status()).isPresent();
-            if (!keepable) {
-                keep(Optional.empty());
+            if (!cacheable) {
+                updateCache(Optional.empty());
             }
-            return keepable;
+            return cacheable;
         }
 
-        private Flux<DataBuffer> copied(Flux<DataBuffer> body) {
-            return new BodyCopy(cache.store(), whole -> keep(stored(getHeaders(), status(), whole)), () -> ends(false))
-                    .of(body);
+        private Flux<DataBuffer> copyToCache(Flux<DataBuffer> body) {
+            return new BodyCopier(
+                            cache.store(),
+                            fullBody -> updateCache(toCachedResponse(getHeaders(), status(), fullBody)),
+                            () -> releaseWaiters(false))
+                    .tee(body);
         }
 
-        private Mono<Void> passOn(Flux<DataBuffer> body, boolean copied) {
-            if (!takes(Giver.NODE)) {
-                return copied
+        private Mono<Void> forwardToClient(Flux<DataBuffer> body, boolean caching) {
+            if (!trySelect(ResponseSource.NODE)) {
+                return caching
                         ? body.doOnNext(DataBufferUtils::release).then()
-                        : Mono.error(new UnwantedAnswerException(status()));
+                        : Mono.error(new DiscardedResponseException(status()));
             }
-            changeForUserLast();
-            ServerHttpResponse response = asked.exchange().getResponse();
-            response.setRawStatusCode(status());
-            response.getHeaders().addAll(getHeaders());
-            response.getHeaders().add(CacheStatus.HEADER, CacheStatus.forwarded(why(), copied));
-            return isStreamed() ? response.writeAndFlushWith(body.map(Flux::just)) : response.writeWith(body);
+            applyClientHeadersOnCommit();
+            ServerHttpResponse clientResponse = incoming.exchange().getResponse();
+            clientResponse.setRawStatusCode(status());
+            clientResponse.getHeaders().addAll(getHeaders());
+            clientResponse.getHeaders().add(CacheStatus.HEADER, CacheStatus.forwarded(forwardReason(), caching));
+            return isStreamed()
+                    ? clientResponse.writeAndFlushWith(body.map(Flux::just))
+                    : clientResponse.writeWith(body);
         }
 
-        private Forwarded why() {
-            if (kept == null) {
-                return Forwarded.URI_MISS;
+        private ForwardReason forwardReason() {
+            if (cached == null) {
+                return ForwardReason.URI_MISS;
             }
-            return left(kept).isPositive() ? Forwarded.REQUEST : Forwarded.STALE;
+            return remainingTtl(cached).isPositive() ? ForwardReason.REQUEST : ForwardReason.STALE;
         }
 
-        private void keep(Optional<StoredAnswer> answer) {
-            answer.ifPresentOrElse(
-                    storable -> cache.store().put(key, storable, askedAt),
-                    () -> cache.store().putNothing(key, headers));
-            ends(answer.isPresent());
+        private void updateCache(Optional<CachedResponse> response) {
+            response.ifPresentOrElse(
+                    storable -> cache.store().put(key, storable, requestedAt),
+                    () -> cache.store().markUncacheable(key, headers));
+            releaseWaiters(response.isPresent());
         }
 
-        private Optional<Freshness> freshness(HttpHeaders answer, int status) {
+        private Optional<Freshness> freshness(HttpHeaders response, int status) {
             return CachePolicy.freshness(
-                    headers, status, answer, cache.clocks().wall().instant());
+                    headers, status, response, cache.clocks().wall().instant());
         }
 
-        /** The answer as it would be kept; its age is told by this one's headers. */
-        private Optional<StoredAnswer> stored(HttpHeaders answer, int status, byte[] body) {
-            return freshness(answer, status)
-                    .map(freshness -> new StoredAnswer(
+        /**
+         * Builds the cache entry, or returns empty if it is uncacheable. Its age comes from this response's headers.
+         */
+        private Optional<CachedResponse> toCachedResponse(HttpHeaders response, int status, byte[] body) {
+            return freshness(response, status)
+                    .map(freshness -> new CachedResponse(
                             status,
-                            CachePolicy.kept(answer),
+                            CachePolicy.storedHeaders(response),
                             body,
-                            CachePolicy.selection(CachePolicy.variesBy(answer), headers),
+                            CachePolicy.varyValues(CachePolicy.varyHeaders(response), headers),
                             freshness,
-                            askedAt - CachePolicy.age(getHeaders()).toNanos()));
+                            requestedAt - CachePolicy.age(getHeaders()).toNanos()));
         }
     }
 
-    /** A node has answered, and its answer is of no use to anyone. */
-    private static final class UnwantedAnswerException extends RuntimeException {
+    /** Signals that a node's response is needed neither by the client nor by the cache. */
+    private static final class DiscardedResponseException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        UnwantedAnswerException(int status) {
-            super("an answer of status " + status + " was dropped", null, false, false);
+        DiscardedResponseException(int status) {
+            super("Discarded a response with status " + status, null, false, false);
         }
     }
 }

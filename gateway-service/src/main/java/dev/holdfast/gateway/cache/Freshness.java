@@ -4,44 +4,48 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * For how long an answer may be given, and what may be done with it afterwards.
+ * The freshness lifetime of a response, and how long it may be served stale.
  *
- * @param lifetime since the node made it; zero: it has to be asked for each time
- * @param whileRevalidate after that, it is given for so long while a newer one is asked for (RFC 5861)
- * @param ifError after the lifetime, it is given for so long when no node gives a better one; empty: the cluster decides
+ * @param lifetime measured from when the node generated the response; zero if it must always be revalidated
+ * @param whileRevalidate how long it may be served stale during background revalidation (RFC 5861)
+ * @param ifError how long it may be served stale when the nodes fail; empty to use the cluster's setting
  */
 record Freshness(Duration lifetime, Duration whileRevalidate, Optional<Duration> ifError) {
 
-    /** What an answer is good for at some age. */
-    enum Use {
+    /** How a cached response may be used at a given age. */
+    enum Usability {
         FRESH,
-        /** Given at once, while a newer one is asked for. */
+        /** Served immediately, and revalidated in the background. */
         STALE_WHILE_REVALIDATE,
-        /** Given when the nodes fail. */
+        /** Served if the nodes fail. */
         STALE_IF_ERROR,
-        /** Only if a node says that it is still the same. */
-        IF_VALIDATED
+        /** Served only after a node has revalidated it. */
+        MUST_REVALIDATE
     }
 
     /**
-     * @param request what the user's own {@code Cache-Control} says
-     * @param clusterIfError what the cluster allows where the answer says nothing
+     * Returns how a response of this age may be used.
+     *
+     * @param request the client's {@code Cache-Control} directives
+     * @param clusterIfError the cluster's default for responses without {@code stale-if-error}
      */
-    Use use(Duration age, CacheControl request, Duration clusterIfError) {
+    Usability usability(Duration age, CacheControl request, Duration clusterIfError) {
         Duration stale = age.minus(lifetime);
         boolean wantsNewer = request.has("no-cache")
                 || request.seconds("max-age")
-                        .filter(most -> age.compareTo(most) > 0)
+                        .filter(maxAge -> age.compareTo(maxAge) > 0)
                         .isPresent()
                 || request.seconds("min-fresh")
-                        .filter(least -> stale.plus(least).isPositive())
+                        .filter(minFresh -> stale.plus(minFresh).isPositive())
                         .isPresent();
         if (!wantsNewer && stale.isNegative()) {
-            return Use.FRESH;
+            return Usability.FRESH;
         }
         if (!wantsNewer && stale.compareTo(whileRevalidate) < 0) {
-            return Use.STALE_WHILE_REVALIDATE;
+            return Usability.STALE_WHILE_REVALIDATE;
         }
-        return stale.compareTo(ifError.orElse(clusterIfError)) < 0 ? Use.STALE_IF_ERROR : Use.IF_VALIDATED;
+        return stale.compareTo(ifError.orElse(clusterIfError)) < 0
+                ? Usability.STALE_IF_ERROR
+                : Usability.MUST_REVALIDATE;
     }
 }

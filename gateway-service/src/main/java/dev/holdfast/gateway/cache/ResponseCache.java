@@ -6,8 +6,8 @@ import dev.holdfast.gateway.client.TrustedAddresses;
 import dev.holdfast.gateway.forwarding.PrivateConnections;
 import dev.holdfast.gateway.retry.RetryRules;
 import dev.holdfast.gateway.routing.RouteMatch;
-import dev.holdfast.gateway.stage.Forwarding;
-import dev.holdfast.gateway.stage.Stage;
+import dev.holdfast.gateway.stage.ForwardingChain;
+import dev.holdfast.gateway.stage.ForwardingStage;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.CacheSettings;
@@ -29,19 +29,23 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Gives users the answers that nodes have allowed to be kept, for clusters that declare it. Nobody waits for it: an answer
- * passes on to its user while a copy is made.
+ * Serves cacheable responses for clusters that enable caching. Storing adds no delay: a response is streamed to the
+ * client while it is copied.
  */
-public final class ResponseCache implements Stage, Consumer<ClusterState> {
+public final class ResponseCache implements ForwardingStage, Consumer<ClusterState> {
 
-    private final AnswerStore store;
-    private final Fills fills;
+    private final CacheStore store;
+    private final RequestCoalescer coalescer;
     private final TrustedAddresses trustedProxies;
     private final Clocks clocks;
     private final GatewayMeters meters;
-    private volatile Map<ClusterId, Revision> purged = Map.of();
+    private volatile Map<ClusterId, Revision> purgeRevisions = Map.of();
 
-    /** @param timer for those who wait */
+    /**
+     * The time sources of the cache.
+     *
+     * @param timer schedules the timeouts of waiting requests
+     */
     public record Clocks(InstantSource wall, LongSupplier nano, Scheduler timer) {}
 
     public ResponseCache(
@@ -51,47 +55,47 @@ public final class ResponseCache implements Stage, Consumer<ClusterState> {
             GatewayMeters meters,
             MeterRegistry registry) {
         this.trustedProxies = trustedProxies;
-        this.store = new AnswerStore(limits);
-        this.fills = new Fills(clocks.timer());
+        this.store = new CacheStore(limits);
+        this.coalescer = new RequestCoalescer(clocks.timer());
         this.clocks = clocks;
         this.meters = meters;
-        Gauge.builder("holdfast.gateway.cache.size", store, AnswerStore::bytes)
-                .description("The memory that kept answers take, about")
+        Gauge.builder("holdfast.gateway.cache.size", store, CacheStore::estimatedBytes)
+                .description("Approximate memory used by cached responses")
                 .baseUnit("bytes")
                 .register(registry);
     }
 
-    PageKey key(ServerHttpRequest request, RouteMatch match) {
+    CacheKey key(ServerHttpRequest request, RouteMatch match) {
         ClusterId cluster = match.cluster().id();
-        return PageKey.of(
+        return CacheKey.of(
                 cluster,
-                purged.getOrDefault(cluster, Revision.NONE),
+                purgeRevisions.getOrDefault(cluster, Revision.NONE),
                 request,
-                ClientAddress.isPassedOn(request, trustedProxies));
+                ClientAddress.isFromTrustedProxy(request, trustedProxies));
     }
 
-    /** Forgets what was purged, and what was kept for clusters that are gone. */
+    /** Removes purged entries and the entries of deleted clusters. */
     @Override
     public synchronized void accept(ClusterState state) {
-        Map<ClusterId, Revision> before = purged;
+        Map<ClusterId, Revision> before = purgeRevisions;
         Map<ClusterId, Revision> now = new HashMap<>();
         state.clusters()
-                .forEach((id, members) -> now.put(
-                        id, members.traffic().map(ClusterTraffic::cachePurged).orElse(Revision.NONE)));
-        purged = Map.copyOf(now);
+                .forEach((id, snapshot) -> now.put(
+                        id, snapshot.traffic().map(ClusterTraffic::cachePurged).orElse(Revision.NONE)));
+        purgeRevisions = Map.copyOf(now);
         before.forEach((id, purge) -> {
             if (!purge.equals(now.get(id))) {
-                store.forget(id, now.get(id));
+                store.purge(id, now.get(id));
             }
         });
     }
 
-    AnswerStore store() {
+    CacheStore store() {
         return store;
     }
 
-    Fills fills() {
-        return fills;
+    RequestCoalescer coalescer() {
+        return coalescer;
     }
 
     Clocks clocks() {
@@ -103,22 +107,22 @@ public final class ResponseCache implements Stage, Consumer<ClusterState> {
     }
 
     @Override
-    public Mono<Void> handle(ServerWebExchange exchange, RouteMatch match, Forwarding next) {
+    public Mono<Void> handle(ServerWebExchange exchange, RouteMatch match, ForwardingChain next) {
         Optional<CacheSettings> declared = match.cluster().settings().cache();
         if (declared.isEmpty()) {
             return next.forward(exchange, match);
         }
         ServerHttpRequest request = exchange.getRequest();
         if (!RetryRules.isSafe(request.getMethod().name())) {
-            forgetsWhatChanges(exchange, match);
+            invalidateOnSuccess(exchange, match);
             return next.forward(exchange, match);
         }
         CacheControl control = CacheControl.of(request.getHeaders().getOrEmpty(HttpHeaders.CACHE_CONTROL));
-        if (!isCacheable(request) || CachePolicy.passesBy(request.getHeaders(), control)) {
+        if (!isCacheable(request) || CachePolicy.shouldBypass(request.getHeaders(), control)) {
             return next.forward(exchange, match);
         }
-        return new CachedRequest(this, new CachedRequest.Asked(exchange, match, next, control), declared.get())
-                .answer();
+        return new CachedRequest(this, new CachedRequest.ClientRequest(exchange, match, next, control), declared.get())
+                .respond();
     }
 
     private static boolean isCacheable(ServerHttpRequest request) {
@@ -131,13 +135,13 @@ public final class ResponseCache implements Stage, Consumer<ClusterState> {
                 && !PrivateConnections.areNeededBy(request);
     }
 
-    /** Before the user hears that it is done: what is asked for then has to be new (RFC 9111, 4.4). */
-    private void forgetsWhatChanges(ServerWebExchange exchange, RouteMatch match) {
-        PageKey key = key(exchange.getRequest(), match);
+    /** Invalidates the URI before the client sees the response, so later requests miss (RFC 9111, section 4.4). */
+    private void invalidateOnSuccess(ServerWebExchange exchange, RouteMatch match) {
+        CacheKey key = key(exchange.getRequest(), match);
         exchange.getResponse().beforeCommit(() -> {
             var status = exchange.getResponse().getStatusCode();
             if (status == null || !status.isError()) {
-                store.changed(key, clocks.nano().getAsLong());
+                store.invalidate(key, clocks.nano().getAsLong());
             }
             return Mono.empty();
         });

@@ -1,4 +1,4 @@
-/** Keeps nodes' answers, as far as these allow it, and gives them to users: a shared HTTP cache (RFC 9111). */
+/** A shared HTTP cache (RFC 9111) that stores and serves the cacheable responses of nodes. */
 @NullMarked
 package dev.holdfast.gateway.cache;
 

@@ -13,8 +13,8 @@ import reactor.netty.http.server.ConnectionInfo;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
- * Where a request to the data port comes from: whoever connected, or, where that is a trusted proxy, the client that it
- * tells of. Whatever depends on who asks takes the address from here.
+ * Determines the client address of a request on the data port: the peer address or, if the peer is a trusted proxy, the
+ * address that it reports. All logic that depends on the client's address must use this class.
  */
 public final class ClientAddress {
 
@@ -30,34 +30,35 @@ public final class ClientAddress {
         return client.getAddress();
     }
 
-    /** Whether one of them passed the request on, whose word on it is believed. */
-    public static boolean isPassedOn(ServerHttpRequest request, TrustedAddresses trusted) {
+    /** Returns whether the request's peer is a trusted proxy. */
+    public static boolean isFromTrustedProxy(ServerHttpRequest request, TrustedAddresses trusted) {
         HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
         return trusted.contains(received.connectionRemoteAddress());
     }
 
-    /** The whole way from the client to this gateway. */
-    public static ForwardedFor way(ServerHttpRequest request, TrustedAddresses trusted) {
+    /** Returns the addresses from the client to this gateway. */
+    public static ForwardedFor proxyChain(ServerHttpRequest request, TrustedAddresses trusted) {
         InetAddress client = of(request);
         HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
         return received.connectionRemoteAddress() instanceof InetSocketAddress peer
-                ? way(peer.getAddress(), received.requestHeaders(), trusted)
+                ? proxyChain(peer.getAddress(), received.requestHeaders(), trusted)
                 : new ForwardedFor(List.of(client));
     }
 
-    private static ForwardedFor way(InetAddress peer, HttpHeaders headers, TrustedAddresses trusted) {
+    private static ForwardedFor proxyChain(InetAddress peer, HttpHeaders headers, TrustedAddresses trusted) {
         return ForwardedFor.of(peer, headers.getAll(X_FORWARDED_FOR), headers.getAll(FORWARDED), trusted);
     }
 
-    /** For the server to find the clients behind the proxies that are trusted. */
-    public static BiFunction<ConnectionInfo, HttpRequest, ConnectionInfo> behind(TrustedAddresses trusted) {
+    /** Returns the handler with which the server resolves client addresses behind trusted proxies. */
+    public static BiFunction<ConnectionInfo, HttpRequest, ConnectionInfo> forwardedHeaderHandler(
+            TrustedAddresses trusted) {
         return (connection, request) -> {
             InetSocketAddress peer = connection.getRemoteAddress();
             if (peer == null || !trusted.contains(peer)) {
                 return connection;
             }
             InetAddress client =
-                    way(peer.getAddress(), request.headers(), trusted).client();
+                    proxyChain(peer.getAddress(), request.headers(), trusted).client();
             return client.equals(peer.getAddress())
                     ? connection
                     : connection.withRemoteAddress(new InetSocketAddress(client, 0));

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way that a request came, as far as it can be believed: the client first, then the trusted proxies that passed it on.
- * What the client itself claimed to stand before it isn't there.
+ * The trustworthy part of a request's proxy chain: the client first, then the trusted proxies that forwarded the
+ * request. Addresses that the client itself supplied are excluded.
  */
 public record ForwardedFor(List<InetAddress> addresses) {
 
-    /** One {@code name=value} of a {@code Forwarded} header, and what ends it. */
+    /** One {@code name=value} pair of a {@code Forwarded} header, and its delimiter. */
     private static final Pattern PAIR =
             Pattern.compile("\\G[ \\t]*([^=;,\"\\s]+)=(\"(?:[^\"\\\\]|\\\\.)*\"|[^;,\"\\s]*)[ \\t]*([;,]|$)");
 
@@ -27,31 +27,33 @@ public record ForwardedFor(List<InetAddress> addresses) {
     }
 
     /**
-     * @param peer who connected
-     * @param xForwardedFor all headers of that name
-     * @param forwarded those of RFC 7239, which count where the others are missing only: a proxy that knows one kind of header
-     *     lets clients' own ones of the other kind pass
+     * Builds the chain from a request's headers.
+     *
+     * @param peer the remote address of the connection
+     * @param xForwardedFor all {@code X-Forwarded-For} values
+     * @param forwarded all RFC 7239 values; used only without {@code X-Forwarded-For}, because a proxy that supports
+     *     one header passes the client's values of the other through
      */
     static ForwardedFor of(
             InetAddress peer, List<String> xForwardedFor, List<String> forwarded, TrustedAddresses trusted) {
         if (!trusted.contains(peer)) {
             return new ForwardedFor(List.of(peer));
         }
-        List<String> claimed = xForwardedFor.isEmpty()
-                ? clients(String.join(",", forwarded))
+        List<String> reported = xForwardedFor.isEmpty()
+                ? parseForwarded(String.join(",", forwarded))
                 : List.of(String.join(",", xForwardedFor).split(",", -1));
-        Deque<InetAddress> way = new ArrayDeque<>(List.of(peer));
-        for (int i = claimed.size() - 1; i >= 0 && trusted.contains(way.getFirst()); i--) {
-            InetAddress before = address(claimed.get(i).strip());
+        Deque<InetAddress> chain = new ArrayDeque<>(List.of(peer));
+        for (int i = reported.size() - 1; i >= 0 && trusted.contains(chain.getFirst()); i--) {
+            InetAddress before = parseAddress(reported.get(i).strip());
             if (before == null) {
                 break;
             }
-            way.addFirst(before);
+            chain.addFirst(before);
         }
-        return new ForwardedFor(List.copyOf(way));
+        return new ForwardedFor(List.copyOf(chain));
     }
 
-    private static List<String> clients(String forwarded) {
+    private static List<String> parseForwarded(String forwarded) {
         List<String> clients = new ArrayList<>();
         Matcher pairs = PAIR.matcher(forwarded);
         int end = 0;
@@ -64,35 +66,35 @@ public record ForwardedFor(List<InetAddress> addresses) {
         return end == forwarded.length() ? clients : List.of();
     }
 
-    /** @param written as proxies do, some of them with a port; null when it is no address */
-    private static @Nullable InetAddress address(String written) {
-        int colon = written.indexOf(':');
-        if (written.startsWith("[")) {
-            int end = written.indexOf(']');
-            return end < 0 ? null : NetUtil.createInetAddressFromIpAddressString(written.substring(1, end));
+    /** Parses an address that may include a port. Returns null if it is invalid. */
+    private static @Nullable InetAddress parseAddress(String text) {
+        int colon = text.indexOf(':');
+        if (text.startsWith("[")) {
+            int end = text.indexOf(']');
+            return end < 0 ? null : NetUtil.createInetAddressFromIpAddressString(text.substring(1, end));
         }
-        boolean hasPort = colon >= 0 && colon == written.lastIndexOf(':');
-        return NetUtil.createInetAddressFromIpAddressString(hasPort ? written.substring(0, colon) : written);
+        boolean hasPort = colon >= 0 && colon == text.lastIndexOf(':');
+        return NetUtil.createInetAddressFromIpAddressString(hasPort ? text.substring(0, colon) : text);
     }
 
     InetAddress client() {
         return addresses.getFirst();
     }
 
-    /** As the value of an {@code X-Forwarded-For} header. */
-    public String list() {
+    /** Formats the chain as an {@code X-Forwarded-For} value. */
+    public String toXForwardedFor() {
         return addresses.size() == 1
                 ? client().getHostAddress()
                 : addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));
     }
 
     /**
-     * As the value of a {@code Forwarded} header.
+     * Formats the chain as a {@code Forwarded} value.
      *
-     * @param host that the client asked for
-     * @param proto by which it did
+     * @param host that the client requested
+     * @param proto that the client used
      */
-    public String elements(String host, String proto) {
+    public String toForwarded(String host, String proto) {
         StringBuilder elements = new StringBuilder(64);
         for (InetAddress address : addresses) {
             boolean first = elements.isEmpty();

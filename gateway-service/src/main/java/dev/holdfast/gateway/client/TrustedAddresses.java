@@ -8,7 +8,7 @@ import java.net.SocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who is believed when it says for whom it connects. */
+/** The address ranges of proxies that are trusted to report client addresses. */
 public final class TrustedAddresses {
 
     private static final int IPV4_BITS = 32;
@@ -18,26 +18,30 @@ public final class TrustedAddresses {
     private final List<IpSubnetFilterRule> ranges;
 
     /**
-     * @param setting that names them, for the message
-     * @param written addresses and ranges such as {@code 10.0.0.0/8}; another form is an {@link IllegalArgumentException}
+     * Parses the configured ranges.
+     *
+     * @param setting name of the setting, for error messages
+     * @param configured addresses and ranges such as {@code 10.0.0.0/8}
+     * @throws IllegalArgumentException if an entry is malformed
      */
-    public TrustedAddresses(String setting, List<String> written) {
-        ranges = written.stream().map(range -> range(setting, range)).toList();
+    public TrustedAddresses(String setting, List<String> configured) {
+        ranges = configured.stream().map(range -> parseRange(setting, range)).toList();
     }
 
-    private static IpSubnetFilterRule range(String setting, String written) {
-        int slash = written.indexOf('/');
-        String address = slash < 0 ? written : written.substring(0, slash);
+    private static IpSubnetFilterRule parseRange(String setting, String configured) {
+        int slash = configured.indexOf('/');
+        String address = slash < 0 ? configured : configured.substring(0, slash);
         int bits = address.indexOf(':') < 0 ? IPV4_BITS : IPV6_BITS;
         try {
-            int prefix = slash < 0 ? bits : Integer.parseInt(written.substring(slash + 1));
+            int prefix = slash < 0 ? bits : Integer.parseInt(configured.substring(slash + 1));
             if (prefix < 0 || prefix > bits) {
-                throw new IllegalArgumentException("a prefix has 0 to " + bits + " bits");
+                throw new IllegalArgumentException(
+                        "the prefix length must be between 0 and " + bits + " (got " + prefix + ")");
             }
             return new IpSubnetFilterRule(InetAddress.ofLiteral(address), prefix, IpFilterRuleType.ACCEPT);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    setting + " takes addresses and ranges such as 10.0.0.0/8, not " + written, e);
+                    setting + " must contain IP addresses or ranges such as 10.0.0.0/8 (got " + configured + ")", e);
         }
     }
 

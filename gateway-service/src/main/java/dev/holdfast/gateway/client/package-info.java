@@ -1,4 +1,4 @@
-/** Who asks: the addresses of clients, and whom to believe about them. */
+/** Determines client addresses, including those reported by trusted proxies. */
 @NullMarked
 package dev.holdfast.gateway.client;
 

@@ -3,7 +3,7 @@ package dev.holdfast.gateway.control;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.openapi.OpenApiConfiguration;
 import dev.holdfast.gateway.control.access.AccessConfiguration;
-import dev.holdfast.gateway.control.frontdoor.FrontDoorConfiguration;
+import dev.holdfast.gateway.control.apiproxy.ApiProxyConfiguration;
 import dev.holdfast.gateway.control.openapi.OpenApiController;
 import dev.holdfast.gateway.control.problem.ProblemConfiguration;
 import dev.holdfast.gateway.control.status.StatusConfiguration;
@@ -47,7 +47,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.client.ReactorResourceFactory;
 import reactor.netty.resources.LoopResources;
 
-/** The port that operators come in by. */
+/** The application context of the control port. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration({
     PropertyPlaceholderAutoConfiguration.class,
@@ -84,7 +84,7 @@ import reactor.netty.resources.LoopResources;
 })
 @Import({
     AccessConfiguration.class,
-    FrontDoorConfiguration.class,
+    ApiProxyConfiguration.class,
     OpenApiConfiguration.class,
     OpenApiController.class,
     ProblemConfiguration.class,
@@ -93,8 +93,9 @@ import reactor.netty.resources.LoopResources;
 public class ControlPlane {
 
     /**
-     * Threads of its own. Users' requests would wait for operators' on shared ones, and those take a hundred times as long: what
-     * seldom runs isn't compiled. The name is that of the bean that the planes share, which this one hides.
+     * Dedicated event loops. Control requests take about a hundred times longer than client requests, because rarely
+     * used code is not JIT compiled, and would delay them on shared threads. This bean hides the shared bean of the
+     * same name.
      */
     @Bean
     ReactorResourceFactory reactorResourceFactory() {
@@ -106,12 +107,12 @@ public class ControlPlane {
     }
 
     @Bean
-    JsonMapperBuilderCustomizer strictDocuments() {
+    JsonMapperBuilderCustomizer strictJsonCustomizer() {
         return HoldfastJson::configure;
     }
 
     @Bean
-    ControlPlaneClosing controlPlaneClosing() {
-        return new ControlPlaneClosing();
+    ControlPlaneShutdownSignal controlPlaneShutdownSignal() {
+        return new ControlPlaneShutdownSignal();
     }
 }

@@ -8,49 +8,50 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Puts regions in order by how far away they are, without moving traffic to and fro between two that are about as far. */
+/** Ranks regions by latency, with hysteresis so that traffic does not flap between regions with similar latencies. */
 final class RegionRanking {
 
-    /** A region has to be nearer by a fifth to go before another. */
-    private static final double CLEARLY_NEARER = 0.8;
+    /** A region must have 20% lower latency to move ahead of another. */
+    private static final double MAX_LATENCY_RATIO = 0.8;
 
-    /** And by so much: within a data centre, a fifth is chance. */
-    private static final Duration LEAST_DIFFERENCE = Duration.ofMillis(1);
+    /** An absolute minimum is also required, because 20% is noise within a data center. */
+    private static final Duration MIN_DIFFERENCE = Duration.ofMillis(1);
 
     private RegionRanking() {}
 
     /**
-     * The regions, the nearest first.
+     * Returns the regions, nearest first.
      *
-     * @param before the order so far, which is kept where no region is clearly nearer than the one before it
-     * @param distances of all regions that are known now
+     * @param before the previous ranking, which is preserved unless a region is significantly nearer than its
+     *     predecessor
+     * @param latencies the current latency of each known region
      */
-    static List<RegionId> next(List<RegionId> before, Map<RegionId, Duration> distances) {
+    static List<RegionId> next(List<RegionId> before, Map<RegionId, Duration> latencies) {
         List<RegionId> ranking = new ArrayList<>(before);
-        ranking.retainAll(distances.keySet());
-        distances.entrySet().stream()
+        ranking.retainAll(latencies.keySet());
+        latencies.entrySet().stream()
                 .filter(region -> !before.contains(region.getKey()))
                 .sorted(Map.Entry.<RegionId, Duration>comparingByValue()
                         .thenComparing(Map.Entry.comparingByKey(Comparator.naturalOrder())))
                 .forEach(region -> ranking.add(region.getKey()));
-        // Each exchange brings a nearer one forward, so there is an end to them.
-        boolean exchanged = true;
-        while (exchanged) {
-            exchanged = false;
+        // Each swap moves a nearer region forward, so the loop terminates.
+        boolean swapped = true;
+        while (swapped) {
+            swapped = false;
             for (int i = 1; i < ranking.size(); i++) {
-                if (isClearlyNearer(
-                        distances.getOrDefault(ranking.get(i), Duration.ZERO),
-                        distances.getOrDefault(ranking.get(i - 1), Duration.ZERO))) {
+                if (isSignificantlyNearer(
+                        latencies.getOrDefault(ranking.get(i), Duration.ZERO),
+                        latencies.getOrDefault(ranking.get(i - 1), Duration.ZERO))) {
                     Collections.swap(ranking, i, i - 1);
-                    exchanged = true;
+                    swapped = true;
                 }
             }
         }
         return List.copyOf(ranking);
     }
 
-    private static boolean isClearlyNearer(Duration one, Duration other) {
-        return one.toNanos() < other.toNanos() * CLEARLY_NEARER
-                && one.plus(LEAST_DIFFERENCE).compareTo(other) < 0;
+    private static boolean isSignificantlyNearer(Duration one, Duration other) {
+        return one.toNanos() < other.toNanos() * MAX_LATENCY_RATIO
+                && one.plus(MIN_DIFFERENCE).compareTo(other) < 0;
     }
 }

@@ -1,4 +1,4 @@
-/** How far away regions are from this gateway. */
+/** Measures the latency from this gateway to each region. */
 @NullMarked
 package dev.holdfast.gateway.distance;
 

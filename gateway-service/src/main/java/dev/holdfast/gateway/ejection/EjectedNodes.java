@@ -7,60 +7,60 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The nodes of a cluster that are ejected, or back on trial. Immutable; a new instance stands for every change. */
+/** The ejected and half-open nodes of a cluster. Immutable; every change creates a new instance. */
 public final class EjectedNodes {
 
     public static final EjectedNodes NONE = new EjectedNodes(Map.of(), Map.of());
 
     /**
-     * When an ejection ends.
+     * The end of an ejection.
      *
-     * @param deadline by the monotonic clock, which decides
-     * @param until by the wall clock, for people
+     * @param deadline on the monotonic clock, which is authoritative
+     * @param until on the wall clock, for display
      */
-    record End(long deadline, Instant until) {}
+    record Expiry(long deadline, Instant until) {}
 
-    private final Map<NodeId, End> ends;
+    private final Map<NodeId, Expiry> expiries;
 
-    /** By when each is over by the monotonic clock. */
-    private final Map<NodeId, Long> trials;
+    /** The end of each half-open period, on the monotonic clock. */
+    private final Map<NodeId, Long> halfOpenDeadlines;
 
-    private EjectedNodes(Map<NodeId, End> ends, Map<NodeId, Long> trials) {
-        this.ends = Map.copyOf(ends);
-        this.trials = Map.copyOf(trials);
+    private EjectedNodes(Map<NodeId, Expiry> expiries, Map<NodeId, Long> halfOpenDeadlines) {
+        this.expiries = Map.copyOf(expiries);
+        this.halfOpenDeadlines = Map.copyOf(halfOpenDeadlines);
     }
 
     public boolean contains(NodeId node) {
-        return ends.containsKey(node);
+        return expiries.containsKey(node);
     }
 
     public Optional<Instant> until(NodeId node) {
-        return Optional.ofNullable(ends.get(node)).map(End::until);
+        return Optional.ofNullable(expiries.get(node)).map(Expiry::until);
     }
 
     public int size() {
-        return ends.size();
+        return expiries.size();
     }
 
-    /** Whether the node is back from an ejection and hasn't shown yet that it answers. */
-    public boolean isOnTrial(NodeId node) {
-        return trials.containsKey(node);
+    /** Returns whether the node is back from an ejection and has not yet shown that it has recovered. */
+    public boolean isHalfOpen(NodeId node) {
+        return halfOpenDeadlines.containsKey(node);
     }
 
-    public boolean anyOnTrial() {
-        return !trials.isEmpty();
+    public boolean hasHalfOpenNodes() {
+        return !halfOpenDeadlines.isEmpty();
     }
 
-    boolean anyOverAt(long now) {
+    boolean hasExpiredAt(long now) {
         if (this == NONE) {
             return false;
         }
-        for (End end : ends.values()) {
-            if (now - end.deadline() >= 0) {
+        for (Expiry expiry : expiries.values()) {
+            if (now - expiry.deadline() >= 0) {
                 return true;
             }
         }
-        for (long deadline : trials.values()) {
+        for (long deadline : halfOpenDeadlines.values()) {
             if (now - deadline >= 0) {
                 return true;
             }
@@ -68,38 +68,39 @@ public final class EjectedNodes {
         return false;
     }
 
-    /** Ends what is over; a node whose ejection is over is on trial for {@code trialNanos} at most. */
-    EjectedNodes endedAt(long now, long trialNanos) {
-        Map<NodeId, End> left = new HashMap<>();
-        Map<NodeId, Long> onTrial = new HashMap<>(trials);
-        onTrial.values().removeIf(deadline -> now - deadline >= 0);
-        ends.forEach((node, end) -> {
-            if (now - end.deadline() >= 0) {
-                onTrial.put(node, now + trialNanos);
+    /** Removes expired entries. A node whose ejection has expired is half-open for at most {@code halfOpenNanos}. */
+    EjectedNodes withoutExpired(long now, long halfOpenNanos) {
+        Map<NodeId, Expiry> remaining = new HashMap<>();
+        Map<NodeId, Long> halfOpen = new HashMap<>(halfOpenDeadlines);
+        halfOpen.values().removeIf(deadline -> now - deadline >= 0);
+        expiries.forEach((node, expiry) -> {
+            if (now - expiry.deadline() >= 0) {
+                halfOpen.put(node, now + halfOpenNanos);
             } else {
-                left.put(node, end);
+                remaining.put(node, expiry);
             }
         });
-        return new EjectedNodes(left, onTrial);
+        return new EjectedNodes(remaining, halfOpen);
     }
 
-    /** Neither ejected nor on trial. */
-    EjectedNodes without(Predicate<NodeId> which) {
-        if (ends.keySet().stream().noneMatch(which) && trials.keySet().stream().noneMatch(which)) {
+    /** Returns a copy in which the matching nodes are neither ejected nor half-open. */
+    EjectedNodes without(Predicate<NodeId> filter) {
+        if (expiries.keySet().stream().noneMatch(filter)
+                && halfOpenDeadlines.keySet().stream().noneMatch(filter)) {
             return this;
         }
-        Map<NodeId, End> left = new HashMap<>(ends);
-        left.keySet().removeIf(which);
-        Map<NodeId, Long> onTrial = new HashMap<>(trials);
-        onTrial.keySet().removeIf(which);
-        return new EjectedNodes(left, onTrial);
+        Map<NodeId, Expiry> remaining = new HashMap<>(expiries);
+        remaining.keySet().removeIf(filter);
+        Map<NodeId, Long> halfOpen = new HashMap<>(halfOpenDeadlines);
+        halfOpen.keySet().removeIf(filter);
+        return new EjectedNodes(remaining, halfOpen);
     }
 
-    EjectedNodes with(NodeId node, End end) {
-        Map<NodeId, End> more = new HashMap<>(ends);
-        more.put(node, end);
-        Map<NodeId, Long> onTrial = new HashMap<>(trials);
-        onTrial.remove(node);
-        return new EjectedNodes(more, onTrial);
+    EjectedNodes with(NodeId node, Expiry expiry) {
+        Map<NodeId, Expiry> updated = new HashMap<>(expiries);
+        updated.put(node, expiry);
+        Map<NodeId, Long> halfOpen = new HashMap<>(halfOpenDeadlines);
+        halfOpen.remove(node);
+        return new EjectedNodes(updated, halfOpen);
     }
 }

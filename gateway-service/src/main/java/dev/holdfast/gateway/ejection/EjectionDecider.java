@@ -4,79 +4,88 @@ import dev.holdfast.model.topology.Ejection;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides whether a node that fails is ejected, and for how long. */
+/** Decides whether to eject a failing node, and for how long. */
 final class EjectionDecider {
 
-    /** Fewer requests than this show no share of failures. */
-    private static final int ENOUGH_REQUESTS = 20;
+    /** Minimum number of requests for a meaningful failure rate. */
+    private static final int MIN_REQUESTS = 20;
 
-    /** The same of a node on trial, so that one which is no better yet costs few users. */
-    private static final int ENOUGH_ON_TRIAL = 3;
+    /** The minimum for a half-open node. It is lower, so that a node that has not recovered affects few clients. */
+    private static final int MIN_REQUESTS_HALF_OPEN = 3;
 
-    /** No accident refuses two connections in a row: nobody is there, and each request would have to be sent elsewhere. */
+    /**
+     * Two consecutive refused connections are not accidental: the node is down, and every request would need a retry.
+     */
     private static final int REFUSED_CONNECTIONS = 2;
 
     private EjectionDecider() {}
 
     /**
-     * What is known of a node's requests when one has failed, this one included.
+     * A node's request statistics, including the failure that just occurred.
      *
-     * @param last what it was blamed for just now
-     * @param inARow failures since the last good answer
-     * @param refusedInARow the last ones of them, when they were refused connections
-     * @param recent requests of the last seconds, errors and late answers among the failures
-     * @param othersPercent the share of failures among the recent requests of the cluster's other nodes
-     * @param onTrial it has just come back from an ejection
+     * @param last the kind of that failure
+     * @param consecutiveFailures failures since the last success
+     * @param consecutiveRefusals refused connections at the end of those failures
+     * @param recent requests of the last seconds; errors and slow responses count as failures
+     * @param othersPercent the recent failure rate of the cluster's other nodes
+     * @param halfOpen whether the node has just returned from an ejection
      */
-    record Failing(
-            Blame last, int inARow, int refusedInARow, NodeBreaker.Counts recent, int othersPercent, boolean onTrial) {}
+    record FailureStats(
+            FailureKind last,
+            int consecutiveFailures,
+            int consecutiveRefusals,
+            FailureRateWindow.Counts recent,
+            int othersPercent,
+            boolean halfOpen) {}
 
     /**
-     * What is known when a node has failed.
+     * The input to an ejection decision.
      *
-     * @param earlierEjections that have not been forgotten yet
-     * @param serving nodes of the cluster that serve, healthy or not
-     * @param ejected how many of them are ejected, this one not included
-     * @param others nodes besides this one that can take requests: healthy and not ejected
+     * @param earlierEjections previous ejections that have not decayed yet
+     * @param serving number of serving nodes in the cluster, healthy or not
+     * @param ejected number of those that are ejected, excluding this node
+     * @param others number of other nodes that are healthy and not ejected
      */
-    record Facts(Failing failing, int earlierEjections, int serving, int ejected, int others) {}
+    record Input(FailureStats stats, int earlierEjections, int serving, int ejected, int others) {}
 
-    /** How long the node is ejected; empty when it stays. The last node that can take requests always stays. */
-    static Optional<Duration> decide(Ejection settings, Facts facts) {
-        boolean withinCap = (facts.ejected() + 1) * 100 <= settings.maxEjectionPercent() * facts.serving();
-        if (!isOut(settings, facts.failing()) || !withinCap || facts.others() == 0) {
+    /** Returns the ejection time, or empty if the node is not ejected. The last available node is never ejected. */
+    static Optional<Duration> decide(Ejection settings, Input input) {
+        boolean withinCap = (input.ejected() + 1) * 100 <= settings.maxEjectionPercent() * input.serving();
+        if (!isOutlier(settings, input.stats()) || !withinCap || input.others() == 0) {
             return Optional.empty();
         }
-        Duration grown = settings.baseEjectionTime().multipliedBy(facts.earlierEjections() + 1L);
-        return Optional.of(grown.compareTo(settings.maxEjectionTime()) < 0 ? grown : settings.maxEjectionTime());
+        Duration duration = settings.baseEjectionTime().multipliedBy(input.earlierEjections() + 1L);
+        return Optional.of(duration.compareTo(settings.maxEjectionTime()) < 0 ? duration : settings.maxEjectionTime());
     }
 
-    private static boolean isOut(Ejection settings, Failing failing) {
+    private static boolean isOutlier(Ejection settings, FailureStats stats) {
         return settings.consecutiveFailures() > 0
-                && ((failing.last().isOutage() && isAbsent(settings, failing))
-                        || failsMoreThanOthers(settings.failurePercent(), failing));
+                && ((stats.last().isOutage() && isDown(settings, stats))
+                        || failsMoreThanOthers(settings.failurePercent(), stats));
     }
 
-    private static boolean isAbsent(Ejection settings, Failing failing) {
-        return failing.onTrial()
-                || failing.inARow() >= settings.consecutiveFailures()
-                || failing.refusedInARow() >= REFUSED_CONNECTIONS;
+    private static boolean isDown(Ejection settings, FailureStats stats) {
+        return stats.halfOpen()
+                || stats.consecutiveFailures() >= settings.consecutiveFailures()
+                || stats.consecutiveRefusals() >= REFUSED_CONNECTIONS;
     }
 
-    /** What fails everywhere is not the node's fault, and fewer nodes would make it worse. */
-    private static boolean failsMoreThanOthers(int threshold, Failing failing) {
+    /** A cluster-wide failure is not caused by one node, and ejecting nodes would make it worse. */
+    private static boolean failsMoreThanOthers(int threshold, FailureStats stats) {
         return threshold > 0
-                && failing.recent().requests() >= (failing.onTrial() ? ENOUGH_ON_TRIAL : ENOUGH_REQUESTS)
-                && failing.recent().failurePercent() >= threshold
-                && failing.othersPercent() * 2 < threshold;
+                && stats.recent().requests() >= (stats.halfOpen() ? MIN_REQUESTS_HALF_OPEN : MIN_REQUESTS)
+                && stats.recent().failurePercent() >= threshold
+                && stats.othersPercent() * 2 < threshold;
     }
 
-    /** How many of {@code ejections} still count: one is forgotten for each base time since the last one ended. */
-    static int remembered(Ejection settings, int ejections, Duration sinceLastEnd) {
+    /**
+     * Returns how many ejections still count. The count drops by one per base ejection time since the last one ended.
+     */
+    static int decayedEjectionCount(Ejection settings, int ejections, Duration sinceLastEnd) {
         if (sinceLastEnd.isNegative()) {
             return ejections;
         }
-        long forgotten = sinceLastEnd.dividedBy(settings.baseEjectionTime());
-        return (int) Math.max(0, ejections - forgotten);
+        long decayed = sinceLastEnd.dividedBy(settings.baseEjectionTime());
+        return (int) Math.max(0, ejections - decayed);
     }
 }

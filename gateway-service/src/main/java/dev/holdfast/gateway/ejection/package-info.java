@@ -1,4 +1,4 @@
-/** When this gateway stops using a node on what it sees itself. */
+/** Outlier detection: ejects nodes based on the failures that this gateway observes. */
 @NullMarked
 package dev.holdfast.gateway.ejection;
 

@@ -1,4 +1,4 @@
-/** Makes a share of a cluster's requests fail or wait, for drills. */
+/** Fault injection: delays or aborts a percentage of a cluster's requests, for drills. */
 @NullMarked
 package dev.holdfast.gateway.fault;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.forwarding.RefusedException.Reason;
-import dev.holdfast.gateway.overload.Admission;
+import dev.holdfast.gateway.forwarding.RequestRejectedException.Reason;
+import dev.holdfast.gateway.overload.AdmissionController;
 import dev.holdfast.model.topology.Limits;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -13,7 +13,7 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Refuses requests that would be too many for their cluster, before a node is chosen for them. */
+/** Rejects requests that exceed the cluster's concurrency limits, before a node is selected. */
 final class AdmissionFilter implements GlobalFilter, Ordered {
 
     private final LongSupplier nanoClock;
@@ -22,7 +22,7 @@ final class AdmissionFilter implements GlobalFilter, Ordered {
         this.nanoClock = nanoClock;
     }
 
-    /** Around the filter that writes the response, and inside the one that counts how requests end. */
+    /** Wraps the filter that writes the response, and runs inside the one that records request outcomes. */
     @Override
     public int getOrder() {
         return NettyWriteResponseFilter.WRITE_RESPONSE_FILTER_ORDER - 1;
@@ -32,52 +32,52 @@ final class AdmissionFilter implements GlobalFilter, Ordered {
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         ForwardedRequest request = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
         Limits limits = request.cluster().settings().limits();
-        return limits.boundCluster() ? filter(request, limits, chain) : chain.filter(exchange);
+        return limits.limitsClusterConcurrency() ? filter(request, limits, chain) : chain.filter(exchange);
     }
 
     private Mono<Void> filter(ForwardedRequest request, Limits limits, GatewayFilterChain chain) {
-        Admission admission = request.forwarding().admission();
-        return switch (admission.begin(
+        AdmissionController admission = request.forwardingState().admission();
+        return switch (admission.tryAdmit(
                 limits, request.route().priority(), request.cluster().highestPriority())) {
             case LIMIT_REACHED ->
-                Mono.error(RefusedException.full(request.cluster().id(), Reason.CLUSTER_LIMIT));
+                Mono.error(RequestRejectedException.overloaded(request.cluster().id(), Reason.CLUSTER_LIMIT));
             case OVERLOADED ->
-                Mono.error(RefusedException.full(request.cluster().id(), Reason.OVERLOAD));
+                Mono.error(RequestRejectedException.overloaded(request.cluster().id(), Reason.OVERLOAD));
             case ADMITTED ->
-                (limits.adaptive() ? watched(request, admission, chain) : chain.filter(request.exchange()))
-                        .doFinally(signal -> admission.ended());
+                (limits.adaptive() ? trackLatency(request, admission, chain) : chain.filter(request.exchange()))
+                        .doFinally(signal -> admission.release());
         };
     }
 
-    /** Whatever happens, the request is awaited no longer in the end. */
-    private Mono<Void> watched(ForwardedRequest request, Admission admission, GatewayFilterChain chain) {
-        AtomicBoolean awaited = new AtomicBoolean(true);
-        Runnable ends = () -> {
-            if (awaited.compareAndSet(true, false)) {
-                sample(request, admission);
-                admission.awaitedNoLonger();
+    /** Samples the request's latency, and ensures that it leaves the pending count however it ends. */
+    private Mono<Void> trackLatency(ForwardedRequest request, AdmissionController admission, GatewayFilterChain chain) {
+        AtomicBoolean pending = new AtomicBoolean(true);
+        Runnable onResponseStart = () -> {
+            if (pending.compareAndSet(true, false)) {
+                recordLatency(request, admission);
+                admission.releasePending();
             }
         };
         return Mono.defer(() -> {
                     if (request.isUpgrade()) {
-                        ends.run();
+                        onResponseStart.run();
                     }
-                    request.exchange().getResponse().beforeCommit(() -> Mono.fromRunnable(ends));
+                    request.exchange().getResponse().beforeCommit(() -> Mono.fromRunnable(onResponseStart));
                     return chain.filter(request.exchange());
                 })
-                .doFinally(signal -> ends.run());
+                .doFinally(signal -> onResponseStart.run());
     }
 
-    private void sample(ForwardedRequest request, Admission admission) {
-        Try answering = request.current();
-        if (answering != null && request.isAnswered() && isWork(answering.status())) {
+    private void recordLatency(ForwardedRequest request, AdmissionController admission) {
+        Attempt attempt = request.currentAttempt();
+        if (attempt != null && request.hasResponse() && isRepresentative(attempt.status())) {
             long now = nanoClock.getAsLong();
-            admission.answered(now - request.nodeAwaitedSince(answering), now);
+            admission.recordLatency(now - request.nodeWaitStart(attempt), now);
         }
     }
 
-    /** A node that refuses is quick, however much others wait. */
-    private static boolean isWork(HttpStatusCode status) {
+    /** Errors and rejections are fast even when other requests are queuing, so they are not sampled. */
+    private static boolean isRepresentative(HttpStatusCode status) {
         return !status.is5xxServerError() && status.value() != 429;
     }
 }

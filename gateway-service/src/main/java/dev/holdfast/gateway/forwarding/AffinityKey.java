@@ -6,14 +6,17 @@ import java.util.Optional;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
-/** What is the same in requests that are to go to the same node. */
+/** Computes the consistent hashing key of a request. */
 final class AffinityKey {
 
     private AffinityKey() {}
 
-    /** The value that is declared to decide, or else the client's address, as a number that is the same in every process. */
-    static long of(ServerHttpRequest request, Optional<HashKey> declared) {
-        return declared.flatMap(key -> value(request, key))
+    /**
+     * Hashes the configured header or cookie, or else the client's address. The result is the same in every process.
+     */
+    static long of(ServerHttpRequest request, Optional<HashKey> configured) {
+        return configured
+                .flatMap(key -> value(request, key))
                 .orElseGet(() -> ClientAddress.of(request).getHostAddress())
                 .hashCode();
     }

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.retry.TryFailure;
+import dev.holdfast.gateway.retry.AttemptFailure;
 import java.util.Optional;
 
 /**
@@ -8,4 +8,4 @@ import java.util.Optional;
  *
  * @param failure empty if the response can be forwarded to the client
  */
-record AttemptResult(Try attempt, Optional<TryFailure> failure) {}
+record AttemptResult(Attempt attempt, Optional<AttemptFailure> failure) {}

@@ -4,12 +4,12 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.gateway.routing.CurrentTable;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutingTable;
-import dev.holdfast.gateway.stage.Forwarding;
-import dev.holdfast.gateway.stage.OwnExchange;
-import dev.holdfast.gateway.stage.Stage;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.stage.ForwardingChain;
+import dev.holdfast.gateway.stage.ForwardingStage;
+import dev.holdfast.gateway.stage.Subrequest;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -26,8 +26,8 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
- * Hands every request that the table knows a cluster for to the gateway's filters. One lookup, however many routes there
- * are. It stands before Spring's handler mappings, which would answer CORS preflights themselves: those are the nodes'.
+ * Passes every request that matches a route to the gateway's filters, with one lookup regardless of the number of
+ * routes. Runs before Spring's handler mappings, which would handle CORS preflight requests instead of forwarding them.
  */
 final class ClusterWebFilter implements WebFilter, Ordered {
 
@@ -44,27 +44,31 @@ final class ClusterWebFilter implements WebFilter, Ordered {
             .build();
 
     private final FilteringWebHandler filters;
-    private final CurrentTable table;
-    private final ClusterForwardings forwardings;
-    private final ForwardedRequest.Measures measures;
-    private final Forwarding entrance;
+    private final RoutingTableHolder table;
+    private final ClusterForwardingRegistry registry;
+    private final ForwardedRequest.Context context;
+    private final ForwardingChain pipeline;
 
-    /** @param stages what requests pass on their way to the nodes, in this order */
+    /**
+     * Creates the filter.
+     *
+     * @param stages what requests pass through before they reach a node, in order
+     */
     ClusterWebFilter(
             FilteringWebHandler filters,
-            CurrentTable table,
-            ClusterForwardings forwardings,
-            ForwardedRequest.Measures measures,
-            List<Stage> stages) {
+            RoutingTableHolder table,
+            ClusterForwardingRegistry registry,
+            ForwardedRequest.Context context,
+            List<ForwardingStage> stages) {
         this.filters = filters;
         this.table = table;
-        this.forwardings = forwardings;
-        this.measures = measures;
-        this.entrance = stages.reversed().stream()
-                .reduce(this::toNodes, (next, stage) -> stage.before(next), (one, other) -> other);
+        this.registry = registry;
+        this.context = context;
+        this.pipeline = stages.reversed().stream()
+                .reduce(this::forwardToNodes, (next, stage) -> stage.before(next), (one, other) -> other);
     }
 
-    /** After every other one: what the table doesn't know goes on to where nothing is found. */
+    /** Runs after all other web filters. A request without a route continues to the 404 handler. */
     @Override
     public int getOrder() {
         return Ordered.LOWEST_PRECEDENCE;
@@ -80,17 +84,18 @@ final class ClusterWebFilter implements WebFilter, Ordered {
         if (match == null) {
             return chain.filter(exchange);
         }
-        if (leavesRoute(request, routes, host == null ? "" : host, match)) {
+        if (hasAmbiguousRoute(request, routes, host == null ? "" : host, match)) {
             return Mono.error(
                     new ProblemException(
                             ProblemCode.MALFORMED_REQUEST,
                             "The path matches different routes with and without its dot segments; resolve them in the client."));
         }
-        return entrance.forward(exchange, match);
+        return pipeline.forward(exchange, match);
     }
 
     /** With normalization off, a node may or may not resolve dot segments, so both readings must have the same route. */
-    private static boolean leavesRoute(ServerHttpRequest request, RoutingTable routes, String host, RouteMatch match) {
+    private static boolean hasAmbiguousRoute(
+            ServerHttpRequest request, RoutingTable routes, String host, RouteMatch match) {
         String forwarded = request.getHeaders().getFirst(RequestTarget.HEADER);
         if (forwarded == null) {
             return false;
@@ -99,26 +104,28 @@ final class ClusterWebFilter implements WebFilter, Ordered {
         if (!DOT_SEGMENT.matcher(path).find()) {
             return false;
         }
-        RouteMatch unresolved = routes.match(host, RequestPath.withUnreservedDecoded(path));
+        RouteMatch unresolved = routes.match(host, PathNormalizer.withUnreservedDecoded(path));
         return unresolved == null || !unresolved.route().equals(match.route());
     }
 
-    private Mono<Void> toNodes(ServerWebExchange asked, RouteMatch match) {
-        ServerWebExchange exchange = mayBeAnsweredPromptly(asked) ? promptlyAnswered(asked) : asked;
+    private Mono<Void> forwardToNodes(ServerWebExchange original, RouteMatch match) {
+        ServerWebExchange exchange = canCombineWrites(original) ? withCombinedWrites(original) : original;
         ForwardedRequest forwarded = new ForwardedRequest(
-                exchange, match, forwardings.of(match.cluster().id()), measures);
+                exchange, match, registry.of(match.cluster().id()), context);
         exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, route);
         exchange.getAttributes().put(REQUEST, forwarded);
         return filters.handle(exchange);
     }
 
-    /** Reactor Netty would answer an old client in its own version then, and not in the gateway's. */
-    private static boolean mayBeAnsweredPromptly(ServerWebExchange asked) {
-        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(asked.getRequest());
-        return OwnExchange.of(asked) == null && !received.version().equals(HttpVersion.HTTP_1_0);
+    /** Excludes HTTP/1.0 clients, to which Reactor Netty would respond in their version instead of the gateway's. */
+    private static boolean canCombineWrites(ServerWebExchange original) {
+        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(original.getRequest());
+        return Subrequest.of(original) == null && !received.version().equals(HttpVersion.HTTP_1_0);
     }
 
-    private static ServerWebExchange promptlyAnswered(ServerWebExchange users) {
-        return users.mutate().response(new PromptResponse(users.getResponse())).build();
+    private static ServerWebExchange withCombinedWrites(ServerWebExchange original) {
+        return original.mutate()
+                .response(new SingleWriteResponse(original.getResponse()))
+                .build();
     }
 }

@@ -6,12 +6,12 @@ import dev.holdfast.gateway.GatewaySettings;
 import dev.holdfast.gateway.NanoClock;
 import dev.holdfast.gateway.StageConfiguration;
 import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.activity.NodeRecords;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.client.ClientAddress;
-import dev.holdfast.gateway.ratelimit.ClientRates;
-import dev.holdfast.gateway.routing.CurrentTable;
+import dev.holdfast.gateway.ratelimit.ClientRateLimiter;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
-import dev.holdfast.gateway.stage.Stage;
+import dev.holdfast.gateway.stage.ForwardingStage;
 import dev.holdfast.gateway.tls.HttpsRedirect;
 import dev.holdfast.gateway.tls.TlsSettings;
 import io.micrometer.observation.ObservationRegistry;
@@ -45,16 +45,11 @@ import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.server.HttpServer;
 
 /**
- * The port that users' requests come in by. It serves what is imported here and nothing else: no actuator, no control
- * path.
+ * Configures the data port, which receives client requests. It serves only what is imported here: no actuator and no
+ * control API.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
-@EnableConfigurationProperties({
-    ExplanationSettings.class,
-    PathSettings.class,
-    RehearsalSettings.class,
-    TlsSettings.class
-})
+@EnableConfigurationProperties({ExplainSettings.class, PathSettings.class, WarmUpSettings.class, TlsSettings.class})
 @ImportAutoConfiguration({
     PropertyPlaceholderAutoConfiguration.class,
     LifecycleAutoConfiguration.class,
@@ -66,23 +61,23 @@ import reactor.netty.http.server.HttpServer;
 @Import(StageConfiguration.class)
 public class DataPlane {
 
-    private static final String OWN_HEADERS_FILTER = "requestHeaders";
+    private static final String HEADERS_FILTER_BEAN = "requestHeaders";
 
     @Bean
     ClusterWebFilter clusterWebFilter(
             FilteringWebHandler filters,
-            CurrentTable table,
-            ClusterForwardings forwardings,
+            RoutingTableHolder table,
+            ClusterForwardingRegistry registry,
             GatewaySettings settings,
             NanoClock nanoClock,
-            List<Stage> stages) {
+            List<ForwardingStage> stages) {
         return new ClusterWebFilter(
-                filters, table, forwardings, new ForwardedRequest.Measures(settings.limits(), nanoClock), stages);
+                filters, table, registry, new ForwardedRequest.Context(settings.limits(), nanoClock), stages);
     }
 
     @Bean
-    RequestLifecycle requestLifecycle(TryOutcomes outcomes, GatewayMeters meters, NanoClock nanoClock) {
-        return new RequestLifecycle(outcomes, meters, nanoClock);
+    RequestLifecycleFilter requestLifecycle(AttemptRecorder recorder, GatewayMeters meters, NanoClock nanoClock) {
+        return new RequestLifecycleFilter(recorder, meters, nanoClock);
     }
 
     @Bean
@@ -90,90 +85,91 @@ public class DataPlane {
         return new AdmissionFilter(nanoClock);
     }
 
-    /** Before all other stages: who asks too often gets nothing from a cache either. */
+    /** Runs before all other stages, so that rate limits also apply to cached responses. */
     @Bean
     @Order(0)
-    RateLimits rateLimits(GatewayMeters meters, NanoClock nanoClock) {
-        return new RateLimits(new ClientRates(nanoClock), meters);
+    RateLimitStage rateLimitStage(GatewayMeters meters, NanoClock nanoClock) {
+        return new RateLimitStage(new ClientRateLimiter(nanoClock), meters);
     }
 
     @Bean
     ForwardingFilter forwardingFilter(
-            CurrentTable table,
-            NodeRecords nodes,
-            TryOutcomes outcomes,
+            RoutingTableHolder table,
+            NodeStatsRegistry nodes,
+            AttemptRecorder recorder,
             ProtocolClients clients,
-            RequestHeaders requestHeaders,
+            RequestHeadersFilter requestHeadersFilter,
             GatewayMeters meters,
             NanoClock nanoClock) {
-        NodeClient client = new NodeClient(clients, requestHeaders);
+        NodeClient client = new NodeClient(clients, requestHeadersFilter);
         return new ForwardingFilter(
-                table, nodes, outcomes, client, new NodeProbes(clients, nanoClock), meters, nanoClock);
+                table, nodes, recorder, client, new NodeProbes(clients, nanoClock), meters, nanoClock);
     }
 
     @Bean
-    RequestHeaders requestHeaders(GatewaySettings settings) {
-        return new RequestHeaders(settings.trusted());
+    RequestHeadersFilter requestHeaders(GatewaySettings settings) {
+        return new RequestHeadersFilter(settings.trusted());
     }
 
-    /** The one above does all that Spring Cloud Gateway's own do. */
+    /** Disables Spring Cloud Gateway's header filters, because {@link RequestHeadersFilter} replaces them. */
     @Bean
-    static BeanFactoryPostProcessor onlyOwnHeadersFilter() {
+    static BeanFactoryPostProcessor disableDefaultHeadersFilters() {
         return beans -> {
             for (String name : beans.getBeanNamesForType(HttpHeadersFilter.class, true, false)) {
                 BeanDefinition filter = beans.getBeanDefinition(name);
-                filter.setAutowireCandidate(name.equals(OWN_HEADERS_FILTER));
+                filter.setAutowireCandidate(name.equals(HEADERS_FILTER_BEAN));
             }
         };
     }
 
     @Bean
-    Rehearsal rehearsal(
-            RehearsalSettings rehearsal,
+    WarmUp warmUp(
+            WarmUpSettings warmUpSettings,
             GatewaySettings settings,
-            NettyWriteResponseFilter answers,
+            NettyWriteResponseFilter responseWriter,
             InstantSource clock,
             NanoClock nanoClock) {
-        return new Rehearsal(rehearsal.rehearsal(), settings, answers, new Rehearsal.Clocks(clock, nanoClock));
+        return new WarmUp(
+                warmUpSettings.warmUpDuration(), settings, responseWriter, new WarmUp.Clocks(clock, nanoClock));
     }
 
-    /** Only where an operator has asked for it, as every request passes it. */
+    /** Created only if configured, because every request passes through it. */
     @Bean
     @ConditionalOnProperty("holdfast.gateway.explain.secret")
-    AnswerExplanation answerExplanation(ExplanationSettings settings) {
-        return new AnswerExplanation(settings.secret());
+    ExplainHeadersFilter explainHeadersFilter(ExplainSettings settings) {
+        return new ExplainHeadersFilter(settings.secret());
     }
 
     @Bean
-    ProblemAnswers problemAnswers() {
-        return new ProblemAnswers(HoldfastJson.jsonMapper());
+    ProblemResponseHandler problemResponseHandler() {
+        return new ProblemResponseHandler(HoldfastJson.jsonMapper());
     }
 
-    /** Traces are the users' own here: what they send is passed on, and nothing is added at a cost to every request. */
+    /** Disables tracing on the data plane: clients' trace headers are forwarded, and no per-request cost is added. */
     @Bean
     ObservationRegistry dataPlaneObservations() {
         return ObservationRegistry.NOOP;
     }
 
-    /** What users may send, and how long their connections may be silent. Comes after what Spring Boot sets itself. */
+    /** Applies request size limits and idle timeouts to client connections, after Spring Boot's own settings. */
     @Bean
-    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> userConnections(
+    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> clientConnections(
             GatewaySettings settings, PathSettings paths) {
-        return factory -> factory.addServerCustomizers(server ->
-                guarded(server, settings.limits(), paths).forwarded(ClientAddress.behind(settings.trusted())));
+        return factory -> factory.addServerCustomizers(server -> withLimits(server, settings.limits(), paths)
+                .forwarded(ClientAddress.forwardedHeaderHandler(settings.trusted())));
     }
 
-    private static HttpServer guarded(HttpServer server, DataPlaneLimits limits, PathSettings paths) {
-        RequestPath written = new RequestPath(paths);
-        return server.idleTimeout(limits.clientIdle())
-                .httpRequestDecoder(decoder -> sized(decoder, limits))
+    private static HttpServer withLimits(HttpServer server, DataPlaneLimits limits, PathSettings paths) {
+        PathNormalizer normalizer = new PathNormalizer(paths);
+        return server.idleTimeout(limits.clientIdleTimeout())
+                .httpRequestDecoder(decoder -> withSizeLimits(decoder, limits))
                 .http2Settings(http2 -> http2.maxHeaderListSize(limits.headers().toBytes()))
-                .doOnChannelInit(
-                        (observer, channel, remote) -> ConnectionGuards.watch(channel, limits.answerIdle(), written))
-                .childObserve(ConnectionGuards.watchingStreams(limits.answerIdle()));
+                .doOnChannelInit((observer, channel, remote) ->
+                        ClientPipelineConfigurer.install(channel, limits.streamIdleTimeout(), normalizer))
+                .childObserve(ClientPipelineConfigurer.streamObserver(limits.streamIdleTimeout()));
     }
 
-    /** Spring Boot finds the certificates, tells them apart by the name that is asked for, and takes renewed ones. */
+    /** Enables TLS. Spring Boot loads the certificates, selects them by SNI, and reloads renewed ones. */
     @Bean
     WebServerFactoryCustomizer<NettyReactiveWebServerFactory> certificates(TlsSettings tls) {
         return factory -> {
@@ -191,31 +187,31 @@ public class DataPlane {
             TlsSettings tls,
             ServerProperties server,
             ConnectionDrain drain) {
-        int port = Objects.requireNonNull(tls.redirectPort(), "there is a port, or this would not be asked for");
+        int port = Objects.requireNonNull(tls.redirectPort(), "holdfast.gateway.tls.redirect-port must be set");
         HttpServer plain = drain.apply(HttpServer.create().port(port));
         InetAddress address = server.getAddress();
         return new HttpsRedirect(
-                guarded(address == null ? plain : plain.host(address.getHostAddress()), settings.limits(), paths));
+                withLimits(address == null ? plain : plain.host(address.getHostAddress()), settings.limits(), paths));
     }
 
-    static <T extends HttpDecoderSpec<T>> T sized(T decoder, DataPlaneLimits limits) {
+    static <T extends HttpDecoderSpec<T>> T withSizeLimits(T decoder, DataPlaneLimits limits) {
         return decoder.maxInitialLineLength((int) limits.requestLine().toBytes())
                 .maxHeaderSize((int) limits.headers().toBytes());
     }
 
     @Bean
-    KeptConnections keptConnections(GatewaySettings settings) {
-        return new KeptConnections(settings);
+    ConnectionPool connectionPool(GatewaySettings settings) {
+        return new ConnectionPool(settings);
     }
 
     @Bean
-    ProtocolClients protocolClients(KeptConnections connections, GatewaySettings settings) {
-        return new ProtocolClients(connections, settings.upstream().connectTimeout());
+    ProtocolClients protocolClients(ConnectionPool pool, GatewaySettings settings) {
+        return new ProtocolClients(pool, settings.upstream().connectTimeout());
     }
 
-    /** Spring Cloud Gateway would make one with connections of its own, for filters that no request gets to. */
+    /** Prevents Spring Cloud Gateway from creating its own client and pool, for filters that no request reaches. */
     @Bean
-    HttpClient unusedClient(KeptConnections connections) {
-        return connections.forUnrepeatable();
+    HttpClient unusedClient(ConnectionPool pool) {
+        return pool.forNonRetryable();
     }
 }

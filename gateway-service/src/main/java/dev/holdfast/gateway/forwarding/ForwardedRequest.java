@@ -2,14 +2,14 @@ package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.DataPlaneLimits;
+import dev.holdfast.gateway.balancing.AttemptedNodes;
 import dev.holdfast.gateway.balancing.NodeRequest;
-import dev.holdfast.gateway.balancing.Tried;
 import dev.holdfast.gateway.client.ClientAddress;
+import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.retry.RetryRules;
-import dev.holdfast.gateway.retry.TryFailure;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutedCluster;
-import dev.holdfast.gateway.stage.OwnExchange;
+import dev.holdfast.gateway.stage.Subrequest;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.BalancingPolicy;
 import dev.holdfast.model.topology.NodeId;
@@ -51,20 +51,20 @@ import reactor.netty.http.server.HttpServerRequest;
 /** A client's request across all its attempts. Thread-safe, because hedged attempts run concurrently. */
 final class ForwardedRequest {
 
-    /** The HTTP client takes their bodies in whole before it sends them. */
-    private static final Set<HttpMethod> COLLECTED = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.DELETE);
+    /** Methods whose bodies the HTTP client buffers completely before it sends them. */
+    private static final Set<HttpMethod> BUFFERED_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.DELETE);
 
     /** Protocols whose requests would bypass routing inside a tunnel. */
     private static final Pattern HTTP_UPGRADES =
             Pattern.compile("(^|[ \t,])(h2|h3|http/|tls/)", Pattern.CASE_INSENSITIVE);
 
     private final ServerWebExchange exchange;
-    private final @Nullable OwnExchange own;
+    private final @Nullable Subrequest subrequest;
     private final RouteMatch match;
-    private final ClusterForwarding forwarding;
+    private final ClusterForwardingState forwardingState;
     private final DataPlaneLimits limits;
     private final LongSupplier nanoClock;
-    private final long begunAt;
+    private final long startedAt;
     private final RequestBody body;
     private final boolean idempotent;
     private final boolean safe;
@@ -73,7 +73,7 @@ final class ForwardedRequest {
     private final boolean upgrade;
     private final Channel channel;
 
-    private final ScheduledExecutorService thread;
+    private final ScheduledExecutorService executor;
 
     private final @Nullable PrivateConnections privateConnections;
 
@@ -81,25 +81,26 @@ final class ForwardedRequest {
     private final Duration grpcTimeout;
 
     /** Failures that the request itself may have caused, and that have not been recorded for ejection yet. */
-    private List<TryOutcomes.Deferred> deferredFailures = List.of();
+    private List<AttemptRecorder.DeferredFailure> deferredFailures = List.of();
 
-    private volatile Tried tried = Tried.NONE;
-    private volatile @Nullable Try current;
-    private volatile boolean answered;
-    private volatile boolean refused;
+    private volatile AttemptedNodes attemptedNodes = AttemptedNodes.NONE;
+    private volatile @Nullable Attempt currentAttempt;
+    private volatile boolean responded;
+    private volatile boolean rejected;
     private volatile boolean hedged;
 
-    /** What requests are measured by. */
-    record Measures(DataPlaneLimits limits, LongSupplier nanoClock) {}
+    /** The limits and the clock that apply to all requests. */
+    record Context(DataPlaneLimits limits, LongSupplier nanoClock) {}
 
-    ForwardedRequest(ServerWebExchange exchange, RouteMatch match, ClusterForwarding forwarding, Measures measures) {
+    ForwardedRequest(
+            ServerWebExchange exchange, RouteMatch match, ClusterForwardingState forwardingState, Context context) {
         this.exchange = exchange;
-        this.own = OwnExchange.of(exchange);
+        this.subrequest = Subrequest.of(exchange);
         this.match = match;
-        this.forwarding = forwarding;
-        this.limits = measures.limits();
-        this.nanoClock = measures.nanoClock();
-        this.begunAt = nanoClock.getAsLong();
+        this.forwardingState = forwardingState;
+        this.limits = context.limits();
+        this.nanoClock = context.nanoClock();
+        this.startedAt = nanoClock.getAsLong();
         ServerHttpRequest request = exchange.getRequest();
         HttpHeaders headers = request.getHeaders();
         this.idempotent = RetryRules.isIdempotent(request.getMethod().name());
@@ -110,12 +111,12 @@ final class ForwardedRequest {
         HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
         this.channel = channel(received);
         // A mirrored or revalidating request may outlive the client's connection.
-        this.thread = channel.isRegistered() ? channel.eventLoop() : GlobalEventExecutor.INSTANCE;
-        this.upgrade = own == null && !hasBody && isUpgrade(received.version(), headers);
+        this.executor = channel.isRegistered() ? channel.eventLoop() : GlobalEventExecutor.INSTANCE;
+        this.upgrade = subrequest == null && !hasBody && isUpgrade(received.version(), headers);
         this.privateConnections = PrivateConnections.of(channel, headers);
         Duration deadline =
                 GrpcTimeout.parse(protocol() == NodeProtocol.H2C ? headers.getFirst(GrpcTimeout.HEADER) : null);
-        this.grpcTimeout = deadline.compareTo(limits.answerIdle()) < 0 ? deadline : limits.answerIdle();
+        this.grpcTimeout = deadline.compareTo(limits.streamIdleTimeout()) < 0 ? deadline : limits.streamIdleTimeout();
     }
 
     private static Channel channel(HttpServerRequest request) {
@@ -144,7 +145,7 @@ final class ForwardedRequest {
     }
 
     /** Keeps the later requests of a connection-authenticated client on the node that served this one. */
-    void bindPrivateConnection(Try served) {
+    void bindPrivateConnection(Attempt served) {
         if (privateConnections != null) {
             privateConnections.bind(cluster().id(), served.node().target().id());
         }
@@ -153,97 +154,100 @@ final class ForwardedRequest {
     /** Returns whether the client waits for 100 Continue, and the headers can be sent ahead of the body. */
     boolean expectsContinue() {
         ServerHttpRequest request = exchange.getRequest();
-        return own == null
-                && !COLLECTED.contains(request.getMethod())
+        return subrequest == null
+                && !BUFFERED_METHODS.contains(request.getMethod())
                 && "100-continue".equalsIgnoreCase(request.getHeaders().getFirst(HttpHeaders.EXPECT));
     }
 
     /** Returns whether a client is waiting for the response. */
     boolean isAwaited() {
-        return own == null || own.isAwaited();
+        return subrequest == null || subrequest.isAwaited();
     }
 
-    synchronized void deferFailure(TryOutcomes.Deferred failure) {
+    synchronized void deferFailure(AttemptRecorder.DeferredFailure failure) {
         deferredFailures =
                 Stream.concat(deferredFailures.stream(), Stream.of(failure)).toList();
     }
 
     /** Removes and returns the failures given to {@link #deferFailure}. */
-    synchronized List<TryOutcomes.Deferred> takeDeferredFailures() {
-        List<TryOutcomes.Deferred> taken = deferredFailures;
+    synchronized List<AttemptRecorder.DeferredFailure> takeDeferredFailures() {
+        List<AttemptRecorder.DeferredFailure> taken = deferredFailures;
         deferredFailures = List.of();
         return taken;
     }
 
-    /** In bytes. */
+    /** Returns the maximum body size in bytes. */
     private long maxBody(HttpMethod method) {
-        DataSize usual = limits.body();
-        long most = cluster().settings().limits().bodySize().orElse(usual == null ? Long.MAX_VALUE : usual.toBytes());
-        return COLLECTED.contains(method)
-                ? Math.min(most, limits.collectedBody().toBytes())
-                : most;
+        DataSize gatewayLimit = limits.body();
+        long max = cluster()
+                .settings()
+                .limits()
+                .bodySize()
+                .orElse(gatewayLimit == null ? Long.MAX_VALUE : gatewayLimit.toBytes());
+        return BUFFERED_METHODS.contains(method)
+                ? Math.min(max, limits.maxBufferedBody().toBytes())
+                : max;
     }
 
     ServerWebExchange exchange() {
         return exchange;
     }
 
-    /** As it stood when the request came in: its settings hold for the whole request. */
+    /** Returns the cluster as it was when the request arrived. Its settings apply to the whole request. */
     RoutedCluster cluster() {
         return match.cluster();
     }
 
-    /** What its nodes speak. */
+    /** Returns the protocol of the cluster's nodes. */
     NodeProtocol protocol() {
         return cluster().settings().protocol();
     }
 
-    /** By which the request came, as it stood then. */
+    /** Returns the matched route, as it was when the request arrived. */
     Route route() {
         return match.route();
     }
 
-    ClusterForwarding forwarding() {
-        return forwarding;
+    ClusterForwardingState forwardingState() {
+        return forwardingState;
     }
 
     Retries retries() {
         return cluster().settings().retries();
     }
 
-    long begunAt() {
-        return begunAt;
+    long startedAt() {
+        return startedAt;
     }
 
-    /** Whether its end is a user's, and not only the gateway's own. */
-    boolean isForUser() {
-        return own == null || own.isForUser();
+    /** Returns whether a client sees the outcome of this request. */
+    boolean isForClient() {
+        return subrequest == null || subrequest.isForClient();
     }
 
-    /** Whether its answer goes to a user as it comes. */
-    boolean isAnsweredDirectly() {
-        return own == null;
+    /** Returns whether the response is streamed directly to a client, rather than through a subrequest. */
+    boolean isDirect() {
+        return subrequest == null;
     }
 
-    /** Changes the answer's headers for the user who asked, and for nobody else who may get the same answer from a cache. */
-    void tellUser(Consumer<HttpHeaders> change) {
-        if (own == null) {
+    /** Modifies the response headers for this client only, without affecting a cached copy of the response. */
+    void modifyClientHeaders(Consumer<HttpHeaders> change) {
+        if (subrequest == null) {
             change.accept(exchange.getResponse().getHeaders());
         } else {
-            own.tellUser(change);
+            subrequest.modifyClientHeaders(change);
         }
     }
 
-    /** Whether it only shows nodes what others do. */
-    boolean isCopy() {
-        return own != null && own.isCopy();
+    boolean isMirrored() {
+        return subrequest != null && subrequest.isMirrored();
     }
 
     private int maxAttempts() {
-        return isCopy() ? 1 : retries().maxAttempts();
+        return isMirrored() ? 1 : retries().maxAttempts();
     }
 
-    /** Whether the connection becomes something else than HTTP (WebSocket). */
+    /** Returns whether the request upgrades the connection to another protocol, such as WebSocket. */
     boolean isUpgrade() {
         return upgrade;
     }
@@ -252,42 +256,43 @@ final class ForwardedRequest {
         return hasBody;
     }
 
-    /** The request's body, for the one try that gets to send it. */
+    /** Returns the request body. Only one attempt can send it. */
     Flux<DataBuffer> consumeBody() {
         return body.consume();
     }
 
-    /** What the client did wrong; null as long as nothing is. */
+    /** Returns the error that the client caused, or null if there is none so far. */
     @Nullable
-    ProblemException clientFault() {
-        boolean announced = hasBody && exchange.getRequest().getHeaders().getContentLength() > maxBody;
-        return announced ? RequestBody.tooLarge(maxBody) : body.clientFault();
+    ProblemException clientError() {
+        boolean declaredTooLarge = hasBody && exchange.getRequest().getHeaders().getContentLength() > maxBody;
+        return declaredTooLarge ? RequestBody.tooLarge(maxBody) : body.clientError();
     }
 
-    /** By which a cluster that wants it keeps requests on one node; 0 in others. */
-    private long key() {
+    /** Returns the consistent hashing key, or 0 if the cluster uses another policy. */
+    private long affinityKey() {
         Balancing balancing = cluster().settings().balancing();
         return balancing.policy() == BalancingPolicy.CONSISTENT_HASH
                 ? AffinityKey.of(exchange.getRequest(), balancing.hashKey())
                 : 0;
     }
 
-    /** The token of the node that the user has been on; null where nobody is kept on one, or there is none yet. */
+    /** Returns the token from the sticky cookie, or null if sticky sessions are off or the client has none yet. */
     @Nullable
-    String session() {
+    String sessionToken() {
         return SessionCookie.token(this);
     }
 
-    /** What counts when its next node is chosen. */
-    NodeRequest wanted() {
+    /** Returns the criteria for selecting the next node. */
+    NodeRequest nodeRequest() {
         NodeId bound = privateConnections == null
                 ? null
                 : privateConnections.node(cluster().id());
-        return new NodeRequest(key(), tried, route().nodes(), session(), isRepeatable(), client(), bound);
+        return new NodeRequest(
+                affinityKey(), attemptedNodes, route().nodes(), sessionToken(), isRetryable(), clientAddress(), bound);
     }
 
-    /** Who asks; null where the choice of a region doesn't depend on it. */
-    private @Nullable InetAddress client() {
+    /** Returns the client's address, or null if region selection does not depend on it. */
+    private @Nullable InetAddress clientAddress() {
         return cluster()
                 .settings()
                 .balancing()
@@ -297,79 +302,84 @@ final class ForwardedRequest {
                 .orElse(null);
     }
 
-    Tried tried() {
-        return tried;
+    AttemptedNodes attemptedNodes() {
+        return attemptedNodes;
     }
 
-    /** The try that the answer comes from, or the one under way. */
+    /** Returns the attempt that provides the response, or else the in-flight attempt. */
     @Nullable
-    Try current() {
-        return current;
+    Attempt currentAttempt() {
+        return currentAttempt;
     }
 
-    synchronized void begins(Try attempt) {
-        if (!answered) {
-            current = attempt;
+    synchronized void recordAttempt(Attempt attempt) {
+        if (!responded) {
+            currentAttempt = attempt;
         }
-        tried = tried.and(attempt.node().target());
+        attemptedNodes = attemptedNodes.with(attempt.node().target());
     }
 
-    /** The user gets the answer of this try. */
-    synchronized void isAnsweredBy(Try attempt) {
-        current = attempt;
-        answered = true;
+    /** Selects the attempt whose response the client receives. */
+    synchronized void selectResponse(Attempt attempt) {
+        currentAttempt = attempt;
+        responded = true;
     }
 
-    /** It would have been one too many. */
-    void refuse() {
-        refused = true;
+    /** Records that the request was rejected by a limit. */
+    void markRejected() {
+        rejected = true;
     }
 
-    boolean isRefused() {
-        return refused;
+    boolean isRejected() {
+        return rejected;
     }
 
-    boolean isAnswered() {
-        return answered;
+    boolean hasResponse() {
+        return responded;
     }
 
-    /** Whether the rules, and the number of tries and nodes, allow another try after this failure; the budget is another matter. */
-    boolean mayRetry(TryFailure failure) {
-        return tried.targets().size() < maxAttempts()
-                && RetryRules.mayRetry(failure, idempotent, body.isConsumed())
-                && !((failure.isSlowness() || failure == TryFailure.FAILURE_STATUS) && isWithItsSession())
-                && forwarding.balancer().hasUntried(wanted());
+    /** Returns whether the retry rules, the attempt limit and the remaining nodes allow a retry. Ignores the budget. */
+    boolean canRetry(AttemptFailure failure) {
+        return attemptedNodes.targets().size() < maxAttempts()
+                && RetryRules.canRetry(failure, idempotent, body.isConsumed())
+                && !((failure.isSlow() || failure == AttemptFailure.FAILURE_STATUS) && isOnSessionNode())
+                && forwardingState.balancer().hasUntried(nodeRequest());
     }
 
-    /** Whether another node is asked, rather than the same one once more, when that has closed a connection that it had kept. */
-    boolean goesElsewhere(TryFailure failure) {
-        return mayRetry(failure) && !isWithItsSession();
+    /** Returns whether to use another node instead of reconnecting, after a node has closed a pooled connection. */
+    boolean shouldRetryOnAnotherNode(AttemptFailure failure) {
+        return canRetry(failure) && !isOnSessionNode();
     }
 
-    /** Whether the node that is asked has the user's session, and can still take requests: a late answer is better than none of it. */
-    private boolean isWithItsSession() {
-        Try asked = current;
-        return asked != null
-                && forwarding.balancer().isKeptAt(wanted(), asked.node().target());
+    /**
+     * Returns whether the current node holds the client's session and is still available. A slow response is better
+     * than a lost session.
+     */
+    private boolean isOnSessionNode() {
+        Attempt attempt = currentAttempt;
+        return attempt != null
+                && forwardingState
+                        .balancer()
+                        .isPinnedTo(nodeRequest(), attempt.node().target());
     }
 
-    /** Whether it may be sent again whatever became of it: nothing is lost or done twice by that. */
-    boolean isRepeatable() {
+    /** Returns whether the request can be sent again after any failure, without losing or duplicating an effect. */
+    boolean isRetryable() {
         return idempotent && !hasBody && maxAttempts() > 1;
     }
 
-    /** Whether it may be sent again when a node has certainly seen nothing of it. */
-    boolean isWhole() {
+    /** Returns whether the body is unread, so that a request that did not reach the node can be sent again. */
+    boolean isBodyUnread() {
         return !body.isConsumed();
     }
 
-    /** Whether another node may be asked beside a slow one: the request changes nothing, and its cluster allows it. */
-    boolean mayBeHedged() {
+    /** Returns whether the request may be hedged: its method is safe, and the cluster allows hedging. */
+    boolean canHedge() {
         return safe && !hasBody && retries().hedge() && maxAttempts() > 1 && isAwaited();
     }
 
-    /** Another node is asked beside a slow one. */
-    void hedges() {
+    /** Records that a hedged attempt has started. */
+    void markHedged() {
         hedged = true;
     }
 
@@ -377,23 +387,23 @@ final class ForwardedRequest {
         return hedged;
     }
 
-    /** Returns how long a node may be silent before it is probed. */
+    /** Returns how long a node may be unresponsive before it is probed. */
     Duration hedgeDelay() {
-        return forwarding.latency().farOver(retries().slowResponseTime());
+        return forwardingState.hedgeDelayEstimator().hedgeDelay(retries().slowResponseTime());
     }
 
-    /** The connection that its answer comes by, within the limit that its cluster sets to the silence of nodes. */
-    Connection timed(NodeConnection answer) {
-        Optional<Duration> silence = cluster().settings().limits().nodeSilence();
-        return silence.isEmpty()
-                ? answer
-                : new TimedAnswer(answer, new SilenceLimit(silence.get(), this::schedule, nanoClock));
+    /** Applies the cluster's stream idle timeout, if any, to the connection that carries the response. */
+    Connection withReadTimeout(NodeConnection connection) {
+        Optional<Duration> timeout = cluster().settings().limits().streamIdleTimeout();
+        return timeout.isEmpty()
+                ? connection
+                : new ReadTimeoutConnection(connection, new ReadTimeout(timeout.get(), this::schedule, nanoClock));
     }
 
-    /** Does this later, on the thread that serves the client's connection, unless it is called off. */
-    Disposable schedule(Runnable work, Duration delay) {
-        Future<?> due = thread.schedule(work, delay.toNanos(), TimeUnit.NANOSECONDS);
-        return () -> due.cancel(false);
+    /** Schedules a cancelable task on the event loop of the client's connection. */
+    Disposable schedule(Runnable task, Duration delay) {
+        Future<?> scheduled = executor.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        return () -> scheduled.cancel(false);
     }
 
     /** Completes after the delay, on the event loop of the client's connection. */
@@ -401,42 +411,43 @@ final class ForwardedRequest {
         return Mono.create(sink -> sink.onCancel(schedule(sink::success, delay)));
     }
 
-    /** Whether nobody may be waited for any longer: the node, or the client, whose fault it then is. */
-    boolean isOverdue(long now) {
-        if (now - waitsSince() < limit().toNanos()) {
+    /** Returns whether the wait for the node or the client has timed out. Records a client error in the latter case. */
+    boolean checkTimedOut(long now) {
+        if (now - waitStart() < currentTimeout().toNanos()) {
             return false;
         }
-        if (body.waitsForClient()) {
-            body.clientIsTooSlow();
+        if (body.isWaitingForClient()) {
+            body.markClientTimedOut();
         }
         return true;
     }
 
-    /** How long to wait before looking at a try again. */
-    Duration patience(long now) {
-        Duration left = limit().minusNanos(now - waitsSince());
-        Duration step = hasBody ? limits.bodyIdle() : retries().perTryTimeout().orElse(left);
-        return (hasBody || isRepeatable()) && step.compareTo(left) < 0 ? step : left;
+    /** Returns the delay until the attempt is next checked for a timeout. */
+    Duration nextTimeoutCheck(long now) {
+        Duration remaining = currentTimeout().minusNanos(now - waitStart());
+        Duration step =
+                hasBody ? limits.bodyIdleTimeout() : retries().perTryTimeout().orElse(remaining);
+        return (hasBody || isRetryable()) && step.compareTo(remaining) < 0 ? step : remaining;
     }
 
-    /** Since when the node of the try under way could have answered, or taken more of the body. */
-    long nodeAwaitedSince(Try attempt) {
-        return body.isConsumed() ? body.movedAt() : attempt.begunAt();
+    /** Returns the time since which the attempt's node could have responded or read more of the body. */
+    long nodeWaitStart(Attempt attempt) {
+        return body.isConsumed() ? body.lastProgressAt() : attempt.startedAt();
     }
 
-    /** Whether the client keeps its request from going on. */
-    boolean waitsForClient() {
-        return body.waitsForClient();
+    /** Returns whether the request is blocked until the client sends more of the body. */
+    boolean isWaitingForClient() {
+        return body.isWaitingForClient();
     }
 
-    /** The time to answer doesn't begin before the body has been sent, however long the client takes for it. */
-    private long waitsSince() {
-        return body.isConsumed() ? body.movedAt() : begunAt;
+    /** The response timeout does not start until the body has been sent, however long the client takes. */
+    private long waitStart() {
+        return body.isConsumed() ? body.lastProgressAt() : startedAt;
     }
 
-    private Duration limit() {
+    private Duration currentTimeout() {
         Duration configured =
-                body.waitsForClient() ? limits.bodyIdle() : retries().requestTimeout();
+                body.isWaitingForClient() ? limits.bodyIdleTimeout() : retries().requestTimeout();
         return grpcTimeout.compareTo(configured) > 0 ? grpcTimeout : configured;
     }
 }

@@ -3,11 +3,11 @@ package dev.holdfast.gateway.forwarding;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.activity.NodeRecord;
-import dev.holdfast.gateway.activity.NodeRecords;
+import dev.holdfast.gateway.activity.NodeStats;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.NodeInstance;
-import dev.holdfast.gateway.retry.TryFailure;
-import dev.holdfast.gateway.routing.CurrentTable;
+import dev.holdfast.gateway.retry.AttemptFailure;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeProtocol;
@@ -35,44 +35,44 @@ import reactor.netty.internal.shaded.reactor.pool.PoolAcquirePendingLimitExcepti
 import reactor.netty.internal.shaded.reactor.pool.PoolAcquireTimeoutException;
 
 /**
- * Sends a request to a node, and to another one when that fails and the rules allow it. Ends when the headers of the
- * answer that the user gets are there, or with a problem.
+ * Sends a request to a node, and retries on another node if the rules allow it. Completes when the headers of the
+ * selected response have arrived, or fails with a problem.
  */
 final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Attempts {
 
     private static final Logger log = LoggerFactory.getLogger(ForwardingFilter.class);
 
-    /** The table would have to change at every pick for a request to need more. */
+    /** A request needs more picks only if the routing table changes during every pick. */
     private static final int MAX_PICKS = 10;
 
-    private static final Mono<Void> GIVEN_UP = Mono.error(new GivenUpException());
+    private static final Mono<Void> TIMED_OUT = Mono.error(new AttemptTimeoutException());
 
-    private final CurrentTable table;
-    private final NodeRecords nodes;
-    private final TryOutcomes outcomes;
+    private final RoutingTableHolder table;
+    private final NodeStatsRegistry nodes;
+    private final AttemptRecorder recorder;
     private final NodeClient client;
     private final NodeProbes probes;
     private final GatewayMeters meters;
     private final LongSupplier nanoClock;
 
     ForwardingFilter(
-            CurrentTable table,
-            NodeRecords nodes,
-            TryOutcomes outcomes,
+            RoutingTableHolder table,
+            NodeStatsRegistry nodes,
+            AttemptRecorder recorder,
             NodeClient client,
             NodeProbes probes,
             GatewayMeters meters,
             LongSupplier nanoClock) {
         this.table = table;
         this.nodes = nodes;
-        this.outcomes = outcomes;
+        this.recorder = recorder;
         this.client = client;
         this.probes = probes;
         this.meters = meters;
         this.nanoClock = nanoClock;
     }
 
-    /** The last one: it never hands on to Spring Cloud Gateway's own, which sends as well. */
+    /** Runs last, and never continues to Spring Cloud Gateway's routing filter, which would send the request too. */
     @Override
     public int getOrder() {
         return Ordered.LOWEST_PRECEDENCE - 2;
@@ -81,262 +81,274 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         ForwardedRequest request = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
-        ProblemException fault = request.clientFault();
-        if (fault != null) {
-            return Mono.error(fault);
+        ProblemException clientError = request.clientError();
+        if (clientError != null) {
+            return Mono.error(clientError);
         }
-        if (!request.isCopy()) {
-            request.forwarding().budget().countRequest();
+        if (!request.isMirrored()) {
+            request.forwardingState().budget().recordRequest();
         }
-        return tryNext(request);
+        return attemptNextNode(request);
     }
 
-    private Mono<Void> tryNext(ForwardedRequest request) {
-        return begin(request, MAX_PICKS)
-                .flatMap(attempt -> request.mayBeHedged() ? hedged(request, attempt) : send(request, attempt))
-                .flatMap(ended -> ended.failure().isEmpty()
-                        ? succeed(request, ended.attempt())
-                        : fail(request, ended.attempt(), ended.failure().get()));
+    private Mono<Void> attemptNextNode(ForwardedRequest request) {
+        return startAttempt(request, MAX_PICKS)
+                .flatMap(attempt -> request.canHedge() ? sendHedged(request, attempt) : send(request, attempt))
+                .flatMap(result -> result.failure().isEmpty()
+                        ? handleSuccess(request, result.attempt())
+                        : handleFailure(
+                                request, result.attempt(), result.failure().get()));
     }
 
     @Override
-    public Mono<AttemptResult> send(ForwardedRequest request, Try attempt) {
+    public Mono<AttemptResult> send(ForwardedRequest request, Attempt attempt) {
         return client.send(request, attempt)
                 .onErrorResume(
-                        e -> takesNewConnection(request, attempt, e), e -> client.sendOnNewConnection(request, attempt))
-                .timeout(alarm(request), GIVEN_UP)
+                        e -> tryAcquireReconnect(request, attempt, e),
+                        e -> client.sendOnNewConnection(request, attempt))
+                .timeout(attemptTimeout(request), TIMED_OUT)
                 .doOnCancel(attempt::abandon)
                 .then(Mono.fromSupplier(() -> failureStatus(attempt)))
-                .onErrorResume(e -> failure(request, attempt, e))
+                .onErrorResume(e -> handleError(request, attempt, e))
                 .map(failure -> new AttemptResult(attempt, failure));
     }
 
-    private Mono<AttemptResult> hedged(ForwardedRequest request, Try first) {
-        return Mono.create(sink -> new HedgedRequest(request, this, probes, outcomes, nanoClock, sink).start(first));
+    private Mono<AttemptResult> sendHedged(ForwardedRequest request, Attempt first) {
+        return Mono.create(sink -> new HedgedRequest(request, this, probes, recorder, nanoClock, sink).start(first));
     }
 
     @Override
-    public Mono<Try> beginHedge(ForwardedRequest request) {
-        if (!takesRetry(request, TryFailure.SLOW)) {
+    public Mono<Attempt> startHedge(ForwardedRequest request) {
+        if (!tryAcquireRetry(request, AttemptFailure.HEDGED)) {
             return Mono.empty();
         }
-        request.hedges();
+        request.markHedged();
         // If no node is left, the earlier attempt may still succeed.
-        return begin(request, MAX_PICKS).onErrorComplete(ProblemException.class);
+        return startAttempt(request, MAX_PICKS).onErrorComplete(ProblemException.class);
     }
 
-    /** Picks a node and counts the request as outstanding there. */
-    private Mono<Try> begin(ForwardedRequest request, int picksLeft) {
-        return request.forwarding()
+    /** Picks a node and counts the request as in flight on it. */
+    private Mono<Attempt> startAttempt(ForwardedRequest request, int picksLeft) {
+        return request.forwardingState()
                 .balancer()
-                .choose(new DefaultRequest<>(request.wanted()))
+                .choose(new DefaultRequest<>(request.nodeRequest()))
                 .flatMap(response -> response.getServer() instanceof NodeInstance node
-                        ? begin(request, node, picksLeft)
-                        : Mono.error(noNode(request)));
+                        ? startAttempt(request, node, picksLeft)
+                        : Mono.error(noNodeProblem(request)));
     }
 
-    private Mono<Try> begin(ForwardedRequest request, NodeInstance node, int picksLeft) {
+    private Mono<Attempt> startAttempt(ForwardedRequest request, NodeInstance node, int picksLeft) {
         Target target = node.target();
-        NodeRecord nodeRecord = nodes.of(target.id(), node.cluster().id());
-        if (!nodeRecord.requestBegins(node.maxRequests())) {
-            return picksLeft > 1 ? begin(request, picksLeft - 1) : Mono.error(noNode(request));
+        NodeStats nodeStats = nodes.of(target.id(), node.cluster().id());
+        if (!nodeStats.tryBeginRequest(node.maxRequests())) {
+            return picksLeft > 1 ? startAttempt(request, picksLeft - 1) : Mono.error(noNodeProblem(request));
         }
-        // Counted first and looked at again then: whoever sees a table that drains the node, and then that nothing is
-        // outstanding, knows that nothing more will come.
+        // Count first, then check the table again. An observer that sees a table that drains the node, and then no
+        // in-flight requests, can rely on no further requests being sent.
         if (table.get().cluster(node.cluster().id()) != node.cluster() && picksLeft > 1) {
-            nodeRecord.requestEnded();
-            return begin(request, picksLeft - 1);
+            nodeStats.endRequest();
+            return startAttempt(request, picksLeft - 1);
         }
         if (node.panic()) {
-            meters.pickedInPanic(node.cluster().id());
+            meters.recordPanicPick(node.cluster().id());
         }
-        Try attempt = new Try(request, node, nodeRecord, nanoClock.getAsLong());
-        request.begins(attempt);
+        Attempt attempt = new Attempt(request, node, nodeStats, nanoClock.getAsLong());
+        request.recordAttempt(attempt);
         return Mono.just(attempt);
     }
 
     /**
-     * Sounds when the try under way has to be given up: the request is overdue, or the try is slow and another one may be
-     * made, which is then taken out of the budget.
+     * Completes when the in-flight attempt must be aborted: the request has timed out, or the attempt is slow and a
+     * retry is allowed. That retry is taken from the budget.
      */
-    private Mono<Void> alarm(ForwardedRequest request) {
+    private Mono<Void> attemptTimeout(ForwardedRequest request) {
         return Mono.create(sink -> {
             Disposable.Swap next = Disposables.swap();
             sink.onDispose(next);
-            setAlarm(request, sink, next);
+            scheduleTimeoutCheck(request, sink, next);
         });
     }
 
-    private void setAlarm(ForwardedRequest request, MonoSink<Void> sink, Disposable.Swap next) {
+    private void scheduleTimeoutCheck(ForwardedRequest request, MonoSink<Void> sink, Disposable.Swap next) {
         next.replace(request.schedule(
                 () -> {
-                    if (request.isOverdue(nanoClock.getAsLong()) || takesRetry(request, TryFailure.TIMED_OUT)) {
+                    if (request.checkTimedOut(nanoClock.getAsLong())
+                            || tryAcquireRetry(request, AttemptFailure.TIMED_OUT)) {
                         sink.success();
                     } else {
-                        setAlarm(request, sink, next);
+                        scheduleTimeoutCheck(request, sink, next);
                     }
                 },
-                request.patience(nanoClock.getAsLong())));
+                request.nextTimeoutCheck(nanoClock.getAsLong())));
     }
 
-    private boolean takesRetry(ForwardedRequest request, TryFailure failure) {
-        if (!request.mayRetry(failure)) {
+    private boolean tryAcquireRetry(ForwardedRequest request, AttemptFailure failure) {
+        if (!request.canRetry(failure)) {
             return false;
         }
         ClusterId cluster = request.cluster().id();
-        if (!request.forwarding().budget().tryTake(request.retries())) {
-            meters.retryBudgetExhausted(cluster);
+        if (!request.forwardingState().budget().tryAcquire(request.retries())) {
+            meters.recordRetryBudgetExhausted(cluster);
             return false;
         }
-        meters.retried(cluster, failure.word());
+        meters.recordRetry(cluster, failure.tag());
         return true;
     }
 
     /**
-     * Whether a try goes on over a new connection to the same node: the one that it had was kept since earlier requests, the node has
-     * closed it, as it may, and no other node is there to ask. A node that has died closes them all, and takes no new ones.
+     * Returns whether to resend the attempt on a new connection to the same node, and if so takes a retry from the
+     * budget. This applies when the node has closed a pooled connection, which it may do, and no other node can be
+     * used. A crashed node closes all connections and accepts no new ones.
      */
-    private boolean takesNewConnection(ForwardedRequest request, Try attempt, Throwable error) {
-        TryFailure failure = kind(request, attempt, error);
-        boolean kept = attempt.connected() ? attempt.isOnUsedConnection() : isClosedInPool(error);
-        boolean harmless = failure == TryFailure.STALE || (failure == TryFailure.NOT_SENT && kept && request.isWhole());
-        if (!harmless
-                || request.goesElsewhere(failure)
-                || !request.forwarding().budget().tryTake(request.retries())) {
+    private boolean tryAcquireReconnect(ForwardedRequest request, Attempt attempt, Throwable error) {
+        AttemptFailure failure = classify(request, attempt, error);
+        boolean pooled = attempt.isConnected() ? attempt.isOnReusedConnection() : isClosedInPool(error);
+        boolean safeToResend = failure == AttemptFailure.STALE
+                || (failure == AttemptFailure.NOT_SENT && pooled && request.isBodyUnread());
+        if (!safeToResend
+                || request.shouldRetryOnAnotherNode(failure)
+                || !request.forwardingState().budget().tryAcquire(request.retries())) {
             return false;
         }
-        log.debug("{} has closed a connection that was kept", attempt.node().target(), error);
-        meters.retried(request.cluster().id(), TryFailure.STALE.word());
+        log.debug("{} closed a pooled connection", attempt.node().target(), error);
+        meters.recordRetry(request.cluster().id(), AttemptFailure.STALE.tag());
         return true;
     }
 
-    private static boolean isStale(ForwardedRequest request, Try attempt, Throwable error) {
+    private static boolean isStale(ForwardedRequest request, Attempt attempt, Throwable error) {
         return error instanceof IOException
-                && attempt.isOnUsedConnection()
-                && request.isRepeatable()
+                && attempt.isOnReusedConnection()
+                && request.isRetryable()
                 && request.protocol() != NodeProtocol.H2C;
     }
 
-    /** Twice in a row the pool has found closed what it was about to hand out. All that comes of connecting is more special. */
+    /**
+     * Detects that the pool acquired a closed connection twice in a row. Connect errors are subclasses of this type.
+     */
     private static boolean isClosedInPool(Throwable error) {
         return error.getClass().equals(IOException.class);
     }
 
-    private static Optional<TryFailure> failureStatus(Try attempt) {
+    private static Optional<AttemptFailure> failureStatus(Attempt attempt) {
         return switch (attempt.status().value()) {
             case 502, 503, 504 ->
-                Optional.of(attempt.isRefusedByGateway() ? TryFailure.OVERLOADED : TryFailure.FAILURE_STATUS);
+                Optional.of(attempt.isRejectedByGateway() ? AttemptFailure.OVERLOADED : AttemptFailure.FAILURE_STATUS);
             default -> Optional.empty();
         };
     }
 
-    /** The way the try failed; an error when the client is to blame. */
-    private static Mono<Optional<TryFailure>> failure(ForwardedRequest request, Try attempt, Throwable error) {
-        ProblemException fault = request.clientFault();
-        if (fault == null) {
-            log.debug("a try on {} failed", attempt.node().target(), error);
-            return Mono.just(Optional.of(kind(request, attempt, error)));
+    /** Classifies the failure of an attempt, or emits an error if the client caused it. */
+    private static Mono<Optional<AttemptFailure>> handleError(
+            ForwardedRequest request, Attempt attempt, Throwable error) {
+        ProblemException clientError = request.clientError();
+        if (clientError == null) {
+            log.debug("Attempt on {} failed", attempt.node().target(), error);
+            return Mono.just(Optional.of(classify(request, attempt, error)));
         }
         attempt.abandon();
-        return Mono.error(fault);
+        return Mono.error(clientError);
     }
 
-    private static TryFailure kind(ForwardedRequest request, Try attempt, Throwable error) {
-        if (error instanceof GivenUpException) {
-            return TryFailure.TIMED_OUT;
+    private static AttemptFailure classify(ForwardedRequest request, Attempt attempt, Throwable error) {
+        if (error instanceof AttemptTimeoutException) {
+            return AttemptFailure.TIMED_OUT;
         }
         if (error instanceof TooLongFrameException) {
-            return TryFailure.OVERSIZED_HEAD;
+            return AttemptFailure.OVERSIZED_HEAD;
         }
         if (error instanceof PoolAcquireTimeoutException || error instanceof PoolAcquirePendingLimitException) {
-            return TryFailure.POOL_EXHAUSTED;
+            return AttemptFailure.POOL_EXHAUSTED;
         }
-        if (!attempt.connected()) {
-            return error instanceof IOException && !isClosedInPool(error) ? connectFailure(error) : TryFailure.NOT_SENT;
+        if (!attempt.isConnected()) {
+            return error instanceof IOException && !isClosedInPool(error)
+                    ? connectFailure(error)
+                    : AttemptFailure.NOT_SENT;
         }
         boolean closedBeforeSending = error instanceof AbortedException && !attempt.mayHaveBeenSent();
-        if (closedBeforeSending || attempt.isRefusedUnseen()) {
-            return TryFailure.NOT_SENT;
+        if (closedBeforeSending || attempt.isStreamRefused()) {
+            return AttemptFailure.NOT_SENT;
         }
-        return isStale(request, attempt, error) ? TryFailure.STALE : TryFailure.RESET;
+        return isStale(request, attempt, error) ? AttemptFailure.STALE : AttemptFailure.RESET;
     }
 
-    /** That the connect was not answered in time is a special case of it to Netty. */
-    private static TryFailure connectFailure(Throwable error) {
+    /** Netty's connect timeout is a subclass of ConnectException, but it is not a refused connection. */
+    private static AttemptFailure connectFailure(Throwable error) {
         return error instanceof ConnectException && !(error instanceof ConnectTimeoutException)
-                ? TryFailure.REFUSED
-                : TryFailure.NOT_CONNECTED;
+                ? AttemptFailure.REFUSED
+                : AttemptFailure.NOT_CONNECTED;
     }
 
-    private Mono<Void> succeed(ForwardedRequest request, Try attempt) {
-        outcomes.succeeded(request, attempt);
-        request.isAnsweredBy(attempt);
-        attempt.passOn();
-        SessionCookie.keep(request, attempt);
+    private Mono<Void> handleSuccess(ForwardedRequest request, Attempt attempt) {
+        recorder.recordSuccess(request, attempt);
+        request.selectResponse(attempt);
+        attempt.forwardResponse();
+        SessionCookie.setIfChanged(request, attempt);
         request.bindPrivateConnection(attempt);
         return attempt.relayIfUpgraded();
     }
 
-    private Mono<Void> fail(ForwardedRequest request, Try attempt, TryFailure failure) {
-        if (failure == TryFailure.TIMED_OUT) {
+    private Mono<Void> handleFailure(ForwardedRequest request, Attempt attempt, AttemptFailure failure) {
+        if (failure == AttemptFailure.TIMED_OUT) {
             // A response to the probe clears the node: the request was slow, and the node is not down.
             var _ = probes.isResponsive(request, attempt)
-                    .subscribe(responsive -> outcomes.timedOut(request, attempt, responsive));
+                    .subscribe(responsive -> recorder.recordTimeout(request, attempt, responsive));
         } else {
-            outcomes.failed(request, attempt, failure);
+            recorder.recordFailure(request, attempt, failure);
         }
-        boolean retry = failure == TryFailure.TIMED_OUT
-                ? !request.isOverdue(nanoClock.getAsLong())
-                : takesRetry(request, failure);
+        boolean retry = failure == AttemptFailure.TIMED_OUT
+                ? !request.checkTimedOut(nanoClock.getAsLong())
+                : tryAcquireRetry(request, failure);
         if (retry) {
             attempt.abandon();
-            return tryNext(request);
+            return attemptNextNode(request);
         }
-        outcomes.notRetried(request);
-        if (failure == TryFailure.FAILURE_STATUS || failure == TryFailure.OVERLOADED) {
-            request.isAnsweredBy(attempt);
-            attempt.passOn();
+        recorder.recordNotRetried(request);
+        if (failure == AttemptFailure.FAILURE_STATUS || failure == AttemptFailure.OVERLOADED) {
+            request.selectResponse(attempt);
+            attempt.forwardResponse();
             return Mono.empty();
         }
         attempt.abandon();
         return Mono.error(problem(request.cluster().id(), failure));
     }
 
-    private static ProblemException noNode(ForwardedRequest request) {
-        if (request.forwarding().balancer().wasFull(request.wanted())) {
-            return RefusedException.full(request.cluster().id(), RefusedException.Reason.NODE_LIMIT);
+    private static ProblemException noNodeProblem(ForwardedRequest request) {
+        if (request.forwardingState().balancer().wasAtCapacity(request.nodeRequest())) {
+            return RequestRejectedException.overloaded(
+                    request.cluster().id(), RequestRejectedException.Reason.NODE_LIMIT);
         }
         Map<String, String> labels = request.route().nodes();
         return new ProblemException(
                 ProblemCode.NO_NODE_AVAILABLE,
                 "No node of cluster " + request.cluster().id()
-                        + (labels.isEmpty() ? "" : " with the labels " + new TreeMap<>(labels))
-                        + " can take requests now.");
+                        + (labels.isEmpty() ? "" : " with the labels " + new TreeMap<>(labels)) + " is available.");
     }
 
-    private static ProblemException problem(ClusterId cluster, TryFailure failure) {
+    private static ProblemException problem(ClusterId cluster, AttemptFailure failure) {
         return switch (failure) {
             case TIMED_OUT ->
                 new ProblemException(
-                        ProblemCode.GATEWAY_TIMEOUT, "No node of cluster " + cluster + " answered in time.");
-            case POOL_EXHAUSTED -> RefusedException.noConnection(cluster);
+                        ProblemCode.GATEWAY_TIMEOUT,
+                        "No node of cluster " + cluster + " responded within the timeout.");
+            case POOL_EXHAUSTED -> RequestRejectedException.poolExhausted(cluster);
             case OVERSIZED_HEAD ->
                 new ProblemException(
                         ProblemCode.BAD_GATEWAY,
-                        "A node of cluster " + cluster + " answered with larger headers than this gateway takes.");
-            case REFUSED, NOT_CONNECTED, NOT_SENT, STALE, RESET, SLOW, FAILURE_STATUS, OVERLOADED ->
+                        "The response headers from a node of cluster " + cluster + " exceed the gateway's size limit.");
+            case REFUSED, NOT_CONNECTED, NOT_SENT, STALE, RESET, HEDGED, FAILURE_STATUS, OVERLOADED ->
                 new ProblemException(
-                        ProblemCode.BAD_GATEWAY, "No node of cluster " + cluster + " could be reached or answered.");
+                        ProblemCode.BAD_GATEWAY,
+                        "No node of cluster " + cluster + " accepted the connection and returned a response.");
         };
     }
 
-    /** The alarm of a try has sounded. */
-    private static final class GivenUpException extends RuntimeException {
+    /** Signals that an attempt has timed out. */
+    private static final class AttemptTimeoutException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        GivenUpException() {
-            super("the try was given up", null, false, false);
+        AttemptTimeoutException() {
+            super("attempt timed out", null, false, false);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
+import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.retry.RetryRules;
-import dev.holdfast.gateway.retry.TryFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +26,13 @@ final class HedgedRequest {
     interface Attempts {
 
         /** Sends the attempt and emits its result. */
-        Mono<AttemptResult> send(ForwardedRequest request, Try attempt);
+        Mono<AttemptResult> send(ForwardedRequest request, Attempt attempt);
 
         /** Selects another node; empty if the rules, the retry budget or the available nodes do not allow it. */
-        Mono<Try> beginHedge(ForwardedRequest request);
+        Mono<Attempt> startHedge(ForwardedRequest request);
     }
 
-    private record InFlight(Try attempt, Disposable.Swap subscription) {}
+    private record InFlight(Attempt attempt, Disposable.Swap subscription) {}
 
     private final ForwardedRequest request;
 
@@ -40,7 +40,7 @@ final class HedgedRequest {
 
     private final NodeProbes probes;
 
-    private final TryOutcomes outcomes;
+    private final AttemptRecorder recorder;
 
     private final LongSupplier nanoClock;
 
@@ -59,23 +59,23 @@ final class HedgedRequest {
             ForwardedRequest request,
             Attempts attempts,
             NodeProbes probes,
-            TryOutcomes outcomes,
+            AttemptRecorder recorder,
             LongSupplier nanoClock,
             MonoSink<AttemptResult> sink) {
         this.request = request;
         this.attempts = attempts;
         this.probes = probes;
-        this.outcomes = outcomes;
+        this.recorder = recorder;
         this.nanoClock = nanoClock;
         this.sink = sink;
     }
 
-    void start(Try first) {
+    void start(Attempt first) {
         sink.onDispose(this::cancel);
         send(first);
     }
 
-    private void send(Try attempt) {
+    private void send(Attempt attempt) {
         InFlight started = new InFlight(attempt, Disposables.swap());
         boolean needed;
         synchronized (this) {
@@ -85,7 +85,7 @@ final class HedgedRequest {
             checkAfter(request.hedgeDelay());
             started.subscription()
                     .update(attempts.send(request, attempt)
-                            .subscribe(result -> completed(started, result), sink::error));
+                            .subscribe(result -> onCompleted(started, result), sink::error));
         } else {
             attempt.abandon();
         }
@@ -99,34 +99,34 @@ final class HedgedRequest {
     }
 
     private void check() {
-        Try newest = newest();
+        Attempt newest = newest();
         if (newest == null) {
             return;
         }
-        long begunAt = newest.begunAt();
-        long lastResponse = newest.nodeRecord().lastAnswerSince(begunAt);
-        long left = RetryRules.silentFrom(
-                        begunAt, lastResponse, request.hedgeDelay().toNanos())
+        long startedAt = newest.startedAt();
+        long lastResponse = newest.nodeRecord().lastResponseSince(startedAt);
+        long remaining = RetryRules.unresponsiveFrom(
+                        startedAt, lastResponse, request.hedgeDelay().toNanos())
                 - nanoClock.getAsLong();
-        if (left > 0) {
-            checkAfter(Duration.ofNanos(left));
+        if (remaining > 0) {
+            checkAfter(Duration.ofNanos(remaining));
             return;
         }
         var _ = probes.isResponsive(request, newest)
                 .filter(responsive -> !responsive
                         && newest.equals(newest())
-                        && !newest.nodeRecord().hasAnsweredSince(lastResponse + 1))
-                .flatMap(unresponsive -> attempts.beginHedge(request))
+                        && !newest.nodeRecord().hasRespondedSince(lastResponse + 1))
+                .flatMap(unresponsive -> attempts.startHedge(request))
                 .switchIfEmpty(Mono.fromRunnable(() -> checkAfter(NodeProbes.RESULT_LIFETIME)))
                 .subscribe(this::send, sink::error);
     }
 
     /** Returns null if no further attempt is needed. */
-    private synchronized @Nullable Try newest() {
+    private synchronized @Nullable Attempt newest() {
         return done || held != null ? null : inFlight.getLast().attempt();
     }
 
-    private void completed(InFlight ended, AttemptResult result) {
+    private void onCompleted(InFlight ended, AttemptResult result) {
         AttemptResult winner;
         boolean holding = false;
         synchronized (this) {
@@ -143,13 +143,13 @@ final class HedgedRequest {
                     held = result;
                     timer.update(request.schedule(
                             () -> finish(result),
-                            request.cluster().settings().check().detection()));
+                            request.cluster().settings().check().maxDetectionTime()));
                 }
             }
             done |= winner != null;
         }
         if (!holding && !result.equals(winner)) {
-            result.failure().ifPresent(failure -> outcomes.failed(request, result.attempt(), failure));
+            result.failure().ifPresent(failure -> recorder.recordFailure(request, result.attempt(), failure));
             result.attempt().abandon();
         }
         if (winner != null) {
@@ -177,13 +177,13 @@ final class HedgedRequest {
         }
         for (InFlight loser : losers) {
             // Only the nodes of earlier attempts have failed a probe.
-            if (loser.attempt().begunAt() - winner.attempt().begunAt() < 0) {
-                outcomes.failed(request, loser.attempt(), TryFailure.SLOW);
+            if (loser.attempt().startedAt() - winner.attempt().startedAt() < 0) {
+                recorder.recordFailure(request, loser.attempt(), AttemptFailure.HEDGED);
             }
         }
         if (winner.failure().isEmpty()) {
             // Before the result is emitted, so that a client that disconnects now releases this attempt.
-            request.isAnsweredBy(winner.attempt());
+            request.selectResponse(winner.attempt());
         }
         sink.success(winner);
     }

@@ -25,9 +25,9 @@ final class InterimResponses {
             return;
         }
         FullHttpResponse copy = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, interim.status());
-        HopByHop hopByHop = HopByHop.of(interim.headers().getAll(HttpHeaderNames.CONNECTION));
+        HopByHopHeaders hopByHopHeaders = HopByHopHeaders.of(interim.headers().getAll(HttpHeaderNames.CONNECTION));
         interim.headers().forEach(header -> {
-            if (!hopByHop.contains(header.getKey())) {
+            if (!hopByHopHeaders.contains(header.getKey())) {
                 copy.headers().add(header.getKey(), header.getValue());
             }
         });
@@ -47,7 +47,7 @@ final class InterimResponses {
     private static void write(FullHttpResponse interim, Channel channel, HttpServerRequest request) {
         // Written behind Reactor Netty's handler, which would take it for the end of the exchange.
         ChannelHandlerContext context = channel.pipeline().context(NettyPipeline.HttpTrafficHandler);
-        StalledAnswers responses = channel.pipeline().get(StalledAnswers.class);
+        IdleTimeoutHandler responses = channel.pipeline().get(IdleTimeoutHandler.class);
         boolean pending =
                 request.equals(ChannelOperations.get(channel)) && responses != null && !responses.isResponding();
         if (pending && context != null && channel.isWritable()) {

@@ -9,9 +9,8 @@ import reactor.netty.NettyOutbound;
 import reactor.netty.channel.ChannelOperations;
 
 /**
- * The connection that an answer comes by, while it comes. Once the answer is complete the connection goes back to the
- * pool and may serve another request, so closing it late, as when a user leaves at the end of a download, must not
- * touch it.
+ * The upstream connection of one response. After the response completes, the connection returns to the pool and may
+ * serve another request, so a late close, such as a client disconnecting at the end of a download, must not affect it.
  */
 final class NodeConnection implements Connection {
 
@@ -38,13 +37,13 @@ final class NodeConnection implements Connection {
         return delegate.outbound();
     }
 
-    /** Closes the connection unless its answer is complete. Decided on the channel's own thread, where nothing races. */
+    /** Closes the connection unless the response is complete. Runs on the channel's event loop to avoid races. */
     @Override
-    @SuppressWarnings("ReferenceEquality") // It is the very same answer, or it is none of our business.
+    @SuppressWarnings("ReferenceEquality") // Identity shows whether the channel still carries this response.
     public void dispose() {
         Channel channel = channel();
         if (!channel.isRegistered()) {
-            // An answer that has ended has a channel in name only.
+            // A completed response has only a placeholder channel.
             releaseUnread();
             return;
         }
@@ -57,8 +56,8 @@ final class NodeConnection implements Connection {
         });
     }
 
-    /** What has come and nobody has read; where somebody has, this is an error without effect. */
+    /** Releases unread content. If the content has already been read, this fails harmlessly. */
     private void releaseUnread() {
-        var _ = delegate.inbound().receive().subscribe(part -> {}, e -> log.trace("already read", e));
+        var _ = delegate.inbound().receive().subscribe(part -> {}, e -> log.trace("Response body was already read", e));
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.holdfast.gateway.activity.NodeRecord;
+import dev.holdfast.gateway.activity.NodeStats;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.net.NoRouteToHostException;
@@ -37,10 +37,10 @@ final class NodeProbes {
 
     private final LongSupplier nanoClock;
 
-    private final Map<NodeRecord, Probe> latest = Caffeine.newBuilder()
+    private final Map<NodeStats, Probe> latest = Caffeine.newBuilder()
             .weakKeys()
             .executor(Runnable::run)
-            .<NodeRecord, Probe>build()
+            .<NodeStats, Probe>build()
             .asMap();
 
     NodeProbes(ProtocolClients clients, LongSupplier nanoClock) {
@@ -49,23 +49,23 @@ final class NodeProbes {
     }
 
     /** Emits whether the node of {@code attempt} responds. Never fails, and completes within the probe timeout. */
-    Mono<Boolean> isResponsive(ForwardedRequest request, Try attempt) {
+    Mono<Boolean> isResponsive(ForwardedRequest request, Attempt attempt) {
         return latest.compute(
                         attempt.nodeRecord(),
                         (node, last) -> last == null || last.isExpired() ? new Probe(send(request, attempt)) : last)
                 .result;
     }
 
-    private Mono<Boolean> send(ForwardedRequest request, Try attempt) {
-        NodeRecord node = attempt.nodeRecord();
+    private Mono<Boolean> send(ForwardedRequest request, Attempt attempt) {
+        NodeStats node = attempt.nodeRecord();
         return clients.of(request.cluster().settings())
                 // The pool may be exhausted by the requests that are waiting.
-                .onNewOnes()
+                .unpooled()
                 .headers(headers -> headers.set(HttpHeaderNames.USER_AGENT, USER_AGENT))
                 .options()
                 .uri(attempt.origin() + request.cluster().settings().check().path())
                 .response()
-                .doOnNext(response -> node.answered(nanoClock.getAsLong()))
+                .doOnNext(response -> node.markResponded(nanoClock.getAsLong()))
                 .thenReturn(true)
                 .onErrorResume(
                         e -> Mono.just(!(e instanceof ConnectTimeoutException || e instanceof NoRouteToHostException)))

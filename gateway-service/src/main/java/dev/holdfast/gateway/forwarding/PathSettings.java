@@ -4,11 +4,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What becomes of slashes that nodes understand in different ways. For routes they count as slashes in any case.
+ * Controls the handling of slashes that nodes interpret differently. Routing always treats them as slashes.
  *
  * @param normalize whether nodes receive the normalized path; default true. Routes always match the normalized path
- * @param mergeSlashes whether several slashes in a row go to nodes as one; default false: as they are
- * @param encodedSlashes what is done with {@code %2F}, and with backslashes; default {@link EncodedSlashes#KEEP}
+ * @param mergeSlashes whether consecutive slashes are forwarded as one; default false
+ * @param encodedSlashes the handling of {@code %2F} and backslashes; default {@link EncodedSlashes#KEEP}
  */
 @ConfigurationProperties("holdfast.gateway.paths")
 public record PathSettings(
@@ -16,13 +16,13 @@ public record PathSettings(
         @DefaultValue("false") boolean mergeSlashes,
         @DefaultValue("keep") EncodedSlashes encodedSlashes) {
 
-    /** What is done with a slash that belongs to a name, or pretends to. */
+    /** The handling of encoded slashes and backslashes in a path. */
     public enum EncodedSlashes {
-        /** It goes to the node as it is. */
+        /** Forwards them unchanged. */
         KEEP,
-        /** It goes to the node as a slash. */
+        /** Forwards them as plain slashes. */
         DECODE,
-        /** Such a request is refused. */
-        REFUSE
+        /** Rejects the request. */
+        REJECT
     }
 }

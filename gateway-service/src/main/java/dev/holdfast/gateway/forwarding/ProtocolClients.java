@@ -20,40 +20,44 @@ import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.tcp.SslProvider;
 
-/** The clients that ask nodes, for each protocol that clusters declare. Safe for use by many threads. */
+/** Provides the upstream HTTP clients for each node protocol. Thread-safe. */
 final class ProtocolClients {
 
-    /** Declarations of TLS that clients are kept for; for others they are made anew. */
-    private static final int MOST_DECLARATIONS = 1000;
+    /** The number of TLS configurations whose clients are cached. Evicted clients are created again. */
+    private static final int MAX_TLS_CONFIGURATIONS = 1000;
 
-    private final KeptConnections connections;
+    private final ConnectionPool pool;
 
     private final Clients http1;
     private final Clients http2;
     private final LoadingCache<NodeTls, Clients> https;
 
-    /** They differ in the connections that they take, as {@link KeptConnections} has them. */
-    record Clients(HttpClient forRepeatable, HttpClient forUnrepeatable, HttpClient onNewOnes) {
+    /** The clients for one protocol. They differ in the connections that they use; see {@link ConnectionPool}. */
+    record Clients(HttpClient forRetryable, HttpClient forNonRetryable, HttpClient unpooled) {
 
         private Clients with(UnaryOperator<HttpClient> change) {
-            return new Clients(change.apply(forRepeatable), change.apply(forUnrepeatable), change.apply(onNewOnes));
+            return new Clients(change.apply(forRetryable), change.apply(forNonRetryable), change.apply(unpooled));
         }
     }
 
-    /** @param handshakeTimeout how long a node may take to agree on TLS */
-    ProtocolClients(KeptConnections connections, Duration handshakeTimeout) {
-        this.connections = connections;
-        this.http1 = new Clients(connections.forRepeatable(), connections.forUnrepeatable(), connections.onNewOnes());
-        // No client can be had that opens a connection for each stream; one that was used a moment ago has to do.
-        HttpClient onYoungOnes = connections.forUnrepeatable().protocol(HttpProtocol.H2C);
-        this.http2 = new Clients(connections.forRepeatable().protocol(HttpProtocol.H2C), onYoungOnes, onYoungOnes);
+    /**
+     * Creates the clients.
+     *
+     * @param handshakeTimeout timeout of the TLS handshake with a node
+     */
+    ProtocolClients(ConnectionPool pool, Duration handshakeTimeout) {
+        this.pool = pool;
+        this.http1 = new Clients(pool.forRetryable(), pool.forNonRetryable(), pool.unpooled());
+        // No client opens a connection per stream, so a recently used connection has to suffice.
+        HttpClient recentlyUsed = pool.forNonRetryable().protocol(HttpProtocol.H2C);
+        this.http2 = new Clients(pool.forRetryable().protocol(HttpProtocol.H2C), recentlyUsed, recentlyUsed);
         this.https = Caffeine.newBuilder()
-                .maximumSize(MOST_DECLARATIONS)
+                .maximumSize(MAX_TLS_CONFIGURATIONS)
                 .executor(Runnable::run)
-                .build(tls -> secured(tls, handshakeTimeout));
+                .build(tls -> tlsClients(tls, handshakeTimeout));
     }
 
-    /** Those for the nodes of such a cluster. */
+    /** Returns the clients for a cluster with these settings. */
     Clients of(ClusterSettings settings) {
         return switch (settings.protocol()) {
             case HTTP1 -> http1;
@@ -64,22 +68,22 @@ final class ProtocolClients {
 
     /** Returns the client for upgrade requests, which always use a new HTTP/1.1 connection. */
     HttpClient forUpgrades(ClusterSettings settings) {
-        return (settings.protocol() == NodeProtocol.H2C ? http1 : of(settings)).onNewOnes();
+        return (settings.protocol() == NodeProtocol.H2C ? http1 : of(settings)).unpooled();
     }
 
     /** Returns a client that uses only the given private connections. */
-    HttpClient forPrivate(ClusterSettings settings, PrivateConnections own) {
-        HttpClient client = connections.keeping(own.pool());
+    HttpClient forPrivate(ClusterSettings settings, PrivateConnections privateConnections) {
+        HttpClient client = pool.pooledClient(privateConnections.pool());
         return switch (settings.protocol()) {
             case HTTP1 -> client;
             case HTTPS ->
                 client.secure(Objects.requireNonNull(
-                        of(settings).onNewOnes().configuration().sslProvider()));
+                        of(settings).unpooled().configuration().sslProvider()));
             case H2C -> client.protocol(HttpProtocol.H2C);
         };
     }
 
-    private Clients secured(NodeTls tls, Duration handshakeTimeout) throws SSLException {
+    private Clients tlsClients(NodeTls tls, Duration handshakeTimeout) throws SSLException {
         SslContextBuilder context = SslContextBuilder.forClient();
         tls.ca().ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(StandardCharsets.UTF_8))));
         if (!tls.verify()) {

@@ -12,19 +12,19 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
 
 /**
- * The body of a user's request on its way to a node. Knows who is waited for: the client while the node would take more,
- * the node while it takes nothing, and the node again once the body is complete.
+ * Streams a client's request body to a node, and tracks which side is being waited for: the client while the node has
+ * demand, and the node while it has none or after the body is complete.
  */
 final class RequestBody {
 
     private final ServerHttpRequest request;
     private final long maxBytes;
     private final LongSupplier nanoClock;
-    private final AtomicLong wanted = new AtomicLong();
+    private final AtomicLong demand = new AtomicLong();
     private volatile boolean consumed;
     private volatile boolean complete;
-    private volatile long movedAt;
-    private volatile @Nullable ProblemException clientFault;
+    private volatile long lastProgressAt;
+    private volatile @Nullable ProblemException clientError;
 
     RequestBody(ServerHttpRequest request, long maxBytes, LongSupplier nanoClock) {
         this.request = request;
@@ -32,73 +32,72 @@ final class RequestBody {
         this.nanoClock = nanoClock;
     }
 
-    /** The parts, for the one try that gets to send them. */
+    /** Returns the chunks of the body. Only one attempt can send them. */
     Flux<DataBuffer> consume() {
         AtomicLong bytes = new AtomicLong();
         return request.getBody()
-                .doOnRequest(this::wants)
-                .<DataBuffer>handle((part, sink) -> {
-                    moved();
-                    if (bytes.addAndGet(part.readableByteCount()) > maxBytes) {
-                        DataBufferUtils.release(part);
+                .doOnRequest(this::onRequest)
+                .<DataBuffer>handle((chunk, sink) -> {
+                    onChunk();
+                    if (bytes.addAndGet(chunk.readableByteCount()) > maxBytes) {
+                        DataBufferUtils.release(chunk);
                         sink.error(tooLarge(maxBytes));
                     } else {
-                        sink.next(part);
+                        sink.next(chunk);
                     }
                 })
                 .doOnComplete(() -> {
-                    movedAt = nanoClock.getAsLong();
+                    lastProgressAt = nanoClock.getAsLong();
                     complete = true;
                 })
-                .doOnError(e -> clientFault = e instanceof ProblemException problem ? problem : brokeOff());
+                .doOnError(e -> clientError = e instanceof ProblemException problem ? problem : incompleteBody());
     }
 
-    private void wants(long parts) {
-        if (wanted.getAndAccumulate(parts, Operators::addCap) == 0) {
-            movedAt = nanoClock.getAsLong();
+    private void onRequest(long chunks) {
+        if (demand.getAndAccumulate(chunks, Operators::addCap) == 0) {
+            lastProgressAt = nanoClock.getAsLong();
             consumed = true;
         }
     }
 
-    private void moved() {
-        movedAt = nanoClock.getAsLong();
-        wanted.updateAndGet(parts -> parts == Long.MAX_VALUE ? parts : parts - 1);
+    private void onChunk() {
+        lastProgressAt = nanoClock.getAsLong();
+        demand.updateAndGet(chunks -> chunks == Long.MAX_VALUE ? chunks : chunks - 1);
     }
 
-    /** Whether any of it was asked for; it can't be read again. */
+    /** Returns whether any of the body was requested. It cannot be read again. */
     boolean isConsumed() {
         return consumed;
     }
 
-    /** When the last part passed or the end came, or when the client began to be waited for, whichever was last. */
-    long movedAt() {
-        return movedAt;
+    /** Returns the time of the last chunk, the end of the body, or the start of the wait for the client, if later. */
+    long lastProgressAt() {
+        return lastProgressAt;
     }
 
-    /** Whether more would be sent to the node if the client only sent it. */
-    boolean waitsForClient() {
-        return consumed && !complete && wanted.get() > 0;
+    /** Returns whether the node would accept more data, but the client has not sent it. */
+    boolean isWaitingForClient() {
+        return consumed && !complete && demand.get() > 0;
     }
 
-    /** The client has been silent for too long. */
-    void clientIsTooSlow() {
-        clientFault =
-                new ProblemException(ProblemCode.REQUEST_TIMEOUT, "The rest of the request's body did not arrive.");
+    /** Records that the client has been idle for too long. */
+    void markClientTimedOut() {
+        clientError = new ProblemException(
+                ProblemCode.REQUEST_TIMEOUT, "Timed out waiting for the rest of the request body.");
     }
 
-    /** What the client did wrong; null as long as nothing is. */
+    /** Returns the error that the client caused, or null if there is none so far. */
     @Nullable
-    ProblemException clientFault() {
-        return clientFault;
+    ProblemException clientError() {
+        return clientError;
     }
 
     static ProblemException tooLarge(long maxBytes) {
         return new ProblemException(
-                ProblemCode.DOCUMENT_TOO_LARGE,
-                "The body of such a request may have at most " + maxBytes + " bytes here.");
+                ProblemCode.DOCUMENT_TOO_LARGE, "The request body exceeds the limit of " + maxBytes + " bytes.");
     }
 
-    private static ProblemException brokeOff() {
-        return new ProblemException(ProblemCode.MALFORMED_REQUEST, "The request's body broke off.");
+    private static ProblemException incompleteBody() {
+        return new ProblemException(ProblemCode.MALFORMED_REQUEST, "The request body ended prematurely.");
     }
 }

@@ -9,61 +9,64 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request's head must be so that everybody on its way understands the same by it (RFC 9112). Netty's codec has
- * refused more before: what can't be read, bare line ends, and a length beside chunks.
+ * Validates a request line and headers, so that every hop interprets the request in the same way (RFC 9112). Netty's
+ * codec has already rejected unparsable requests, bare line endings, and {@code Content-Length} combined with chunked
+ * encoding.
  */
 final class RequestRules {
 
-    /** More digits would not fit into the number that they stand for. */
+    /** More digits could overflow a long. */
     private static final int MAX_LENGTH_DIGITS = 18;
 
     private static final int MAX_PORT = 65_535;
 
     private RequestRules() {}
 
-    /** What is wrong with the request; null when nothing is. */
-    static @Nullable String fault(HttpRequest request) {
+    /** Returns the rule that the request violates, or null if it is valid. */
+    static @Nullable String findViolation(HttpRequest request) {
         HttpVersion version = request.protocolVersion();
         if (!version.equals(HttpVersion.HTTP_1_1) && !version.equals(HttpVersion.HTTP_1_0)) {
-            return "the version is neither HTTP/1.1 nor HTTP/1.0";
+            return "the protocol version must be HTTP/1.1 or HTTP/1.0";
         }
         if (request.method().equals(HttpMethod.CONNECT)) {
-            return "this gateway opens no tunnels";
+            return "the CONNECT method is not supported";
         }
-        String framing = framingFault(request.headers(), version);
-        return framing != null ? framing : hostFault(request.headers().getAll(HttpHeaderNames.HOST), version);
+        String framing = framingViolation(request.headers(), version);
+        return framing != null ? framing : hostViolation(request.headers().getAll(HttpHeaderNames.HOST), version);
     }
 
-    private static @Nullable String framingFault(HttpHeaders headers, HttpVersion version) {
+    private static @Nullable String framingViolation(HttpHeaders headers, HttpVersion version) {
         List<String> codings = headers.getAll(HttpHeaderNames.TRANSFER_ENCODING);
         List<String> lengths = headers.getAll(HttpHeaderNames.CONTENT_LENGTH);
         if (codings.isEmpty()) {
             return lengths.isEmpty() || (lengths.size() == 1 && isNumber(lengths.getFirst(), MAX_LENGTH_DIGITS))
                     ? null
-                    : "Content-Length is not one number";
+                    : "Content-Length must be a single number";
         }
         boolean chunked = codings.size() == 1 && codings.getFirst().equalsIgnoreCase("chunked");
         return chunked && lengths.isEmpty() && version.equals(HttpVersion.HTTP_1_1)
                 ? null
-                : "Transfer-Encoding is something else than chunked, or not alone";
+                : "Transfer-Encoding must be exactly chunked, in HTTP/1.1 and without Content-Length";
     }
 
-    private static @Nullable String hostFault(List<String> hosts, HttpVersion version) {
-        boolean mayLack = version.equals(HttpVersion.HTTP_1_0);
-        return (hosts.isEmpty() && mayLack) || (hosts.size() == 1 && isHost(hosts.getFirst()))
+    private static @Nullable String hostViolation(List<String> hosts, HttpVersion version) {
+        boolean optional = version.equals(HttpVersion.HTTP_1_0);
+        return (hosts.isEmpty() && optional) || (hosts.size() == 1 && isHost(hosts.getFirst()))
                 ? null
-                : "there is not one Host with a name, or an address, and perhaps a port";
+                : "the request must have one Host header with a name or address and an optional port";
     }
 
-    /** Whether this is a name or an address with or without a port. */
+    /** Returns whether this is a host name or an address, with an optional port. */
     static boolean isHost(String host) {
         int nameEnd = host.startsWith("[") ? host.indexOf(']') + 1 : host.indexOf(':');
         int end = nameEnd < 0 ? host.length() : nameEnd;
         boolean port = end == host.length() || (host.charAt(end) == ':' && isPort(host.substring(end + 1)));
-        return end > 0 && port && host.chars().limit(end).allMatch(c -> isInHost((char) c, host.startsWith("[")));
+        return end > 0
+                && port
+                && host.chars().limit(end).allMatch(c -> isHostCharacter((char) c, host.startsWith("[")));
     }
 
-    private static boolean isInHost(char c, boolean literal) {
+    private static boolean isHostCharacter(char c, boolean literal) {
         return (c >= 'a' && c <= 'z')
                 || (c >= 'A' && c <= 'Z')
                 || (c >= '0' && c <= '9')
@@ -79,10 +82,10 @@ final class RequestRules {
     }
 
     /**
-     * The path and query of a request's target, which may be a whole URL (as proxies are asked).
+     * Returns the path and query of a request target, which may be in absolute form, as sent to proxies.
      *
-     * @param host the request's Host; a URL of another one names no path here
-     * @return null when it names none
+     * @param host the request's {@code Host} header, which an absolute URL must match
+     * @return null if the target has no valid path
      */
     static @Nullable String path(String target, @Nullable String host) {
         if (target.startsWith("/")) {

@@ -36,7 +36,11 @@ public final class RequestTarget {
         return encoded(target, false);
     }
 
-    /** @param target of a request line, one character for each byte; returned as it is when it is a URI already */
+    /**
+     * Percent-encodes everything that a URI may not contain.
+     *
+     * @param target of a request line, one character per byte; returned unchanged if it is already a valid URI
+     */
     static String encoded(String target) {
         return encoded(target, true);
     }
@@ -47,7 +51,7 @@ public final class RequestTarget {
         for (int i = 0; i < target.length(); i++) {
             char c = target.charAt(i);
             query |= c == '?';
-            if (strict ? isFine(target, i, query) : (c > ' ' && c < 0x7F && c != '#')) {
+            if (strict ? isValidInUri(target, i, query) : (c > ' ' && c < 0x7F && c != '#')) {
                 if (encoded != null) {
                     encoded.append(c);
                 }
@@ -61,11 +65,11 @@ public final class RequestTarget {
         return encoded == null ? target : encoded.toString();
     }
 
-    private static boolean isFine(String target, int i, boolean query) {
+    private static boolean isValidInUri(String target, int i, boolean query) {
         char c = target.charAt(i);
         return switch (c) {
             case '%' -> isHex(target, i + 1) && isHex(target, i + 2);
-            // Elsewhere than in paths they stand for what they are, such as around the IPv6 address of an absolute URI.
+            // Brackets are valid outside the path, for example around the IPv6 address of an absolute URI.
             case '[', ']' -> query || target.charAt(0) != '/';
             default -> c > ' ' && c < 0x7F && NOT_IN_URIS.indexOf(c) < 0;
         };

@@ -9,59 +9,59 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
-/** The cookie by which a user's requests stay on one node, or in one region, in a cluster that declares one. */
+/** Reads and sets the sticky cookie, which pins a client's requests to one node or region. */
 final class SessionCookie {
 
-    /** Browsers drop it when they are closed. */
-    private static final Duration UNTIL_CLOSED = Duration.ofSeconds(-1);
+    /** Makes browsers discard the cookie when they close. */
+    private static final Duration BROWSER_SESSION = Duration.ofSeconds(-1);
 
     private SessionCookie() {}
 
-    /** The {@link SessionToken} of the node that the user has been on; null when there is none. */
+    /** Returns the {@link SessionToken} in the request's cookie, or null if there is none. */
     static @Nullable String token(ForwardedRequest request) {
-        StickyCookie declared = declared(request);
-        if (declared == null) {
+        StickyCookie settings = settings(request);
+        if (settings == null) {
             return null;
         }
-        HttpCookie sent = request.exchange().getRequest().getCookies().getFirst(name(declared, request));
+        HttpCookie sent = request.exchange().getRequest().getCookies().getFirst(name(settings, request));
         return sent == null ? null : sent.getValue();
     }
 
-    /** Has the user come back to the node that answers, unless their cookie names it already. */
-    static void keep(ForwardedRequest request, Try answering) {
-        StickyCookie declared = declared(request);
-        if (declared == null) {
+    /** Pins the client to the node that responded, unless the cookie already identifies that node. */
+    static void setIfChanged(ForwardedRequest request, Attempt attempt) {
+        StickyCookie settings = settings(request);
+        if (settings == null) {
             return;
         }
         String token = SessionToken.of(
-                request.cluster().id(), declared.keeps(), answering.node().target());
-        if (token.equals(request.session())) {
+                request.cluster().id(), settings.scope(), attempt.node().target());
+        if (token.equals(request.sessionToken())) {
             return;
         }
-        ResponseCookie cookie = ResponseCookie.from(name(declared, request), token)
+        ResponseCookie cookie = ResponseCookie.from(name(settings, request), token)
                 .path("/")
-                .maxAge(declared.maxAge().orElse(UNTIL_CLOSED))
+                .maxAge(settings.maxAge().orElse(BROWSER_SESSION))
                 .httpOnly(true)
                 .sameSite("Lax")
-                .secure(cameByTls(request.exchange().getRequest()))
+                .secure(isHttps(request.exchange().getRequest()))
                 .build();
-        request.tellUser(headers -> headers.add(HttpHeaders.SET_COOKIE, cookie.toString()));
+        request.modifyClientHeaders(headers -> headers.add(HttpHeaders.SET_COOKIE, cookie.toString()));
     }
 
-    private static @Nullable StickyCookie declared(ForwardedRequest request) {
+    private static @Nullable StickyCookie settings(ForwardedRequest request) {
         return request.cluster().settings().balancing().stickyCookie().orElse(null);
     }
 
-    /** Routes to other nodes have a cookie of their own, or each would lead users away from where the other keeps them. */
-    private static String name(StickyCookie declared, ForwardedRequest request) {
+    /** Routes with different node selectors use different cookies, so that they do not overwrite each other's node. */
+    private static String name(StickyCookie settings, ForwardedRequest request) {
         return request.route().nodes().isEmpty()
-                ? declared.name()
-                : declared.name() + "-"
+                ? settings.name()
+                : settings.name() + "-"
                         + Integer.toHexString(request.route().nodes().hashCode());
     }
 
-    /** Whoever claims it without a proxy that knows only gets a cookie that their own browser may not send back. */
-    private static boolean cameByTls(ServerHttpRequest request) {
+    /** A client that spoofs the header only receives a cookie that its own browser may not send back. */
+    private static boolean isHttps(ServerHttpRequest request) {
         return "https".equals(request.getURI().getScheme())
                 || "https".equalsIgnoreCase(request.getHeaders().getFirst("X-Forwarded-Proto"));
     }

@@ -73,7 +73,7 @@ final class Tunnel {
 
     private void attach(Channel client, FullHttpResponse response) {
         ChannelPipeline pipeline = client.pipeline();
-        ChannelHandlerContext idleTimeout = pipeline.context(StalledAnswers.class);
+        ChannelHandlerContext idleTimeout = pipeline.context(IdleTimeoutHandler.class);
         if (!client.isActive() || idleTimeout == null) {
             close();
             return;

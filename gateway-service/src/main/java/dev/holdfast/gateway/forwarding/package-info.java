@@ -1,4 +1,4 @@
-/** Takes users' requests to nodes: picks, tries, tries again, and passes the answer on. */
+/** Forwards client requests to nodes: selects a node, sends the request, retries, and returns the response. */
 @NullMarked
 package dev.holdfast.gateway.forwarding;
 

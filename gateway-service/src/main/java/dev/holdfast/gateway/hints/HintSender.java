@@ -18,34 +18,36 @@ import reactor.netty.resources.LoopResources;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tells every observer that requests to a node failed, at most once in an interval for each node. Nothing waits for it: it has a
- * thread of its own, as those of the requests are busy with sending them elsewhere, and a hint that can't be sent is counted and
- * forgotten. Safe for use by many threads.
+ * Notifies all observers that requests to a node have failed, at most once per interval and node. Sends on its own
+ * thread, because the request threads are busy with retries. A hint that cannot be sent is counted and dropped.
+ * Thread-safe.
  */
 public final class HintSender implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(HintSender.class);
 
-    /** Calls under way at once. Past it observers are slow, and more calls would not make them check any sooner. */
-    private static final int MAX_UNDER_WAY = 64;
+    /**
+     * Beyond this many in-flight calls, the observers are slow, and more calls would not make them check any sooner.
+     */
+    private static final int MAX_IN_FLIGHT = 64;
 
     private final HintSettings settings;
-    private final LoopResources thread = LoopResources.create("hints", 1, true);
+    private final LoopResources eventLoop = LoopResources.create("hints", 1, true);
     private final HttpClient http;
     private final JsonMapper json;
     private final LongSupplier nanoClock;
     private final Counter sent;
     private final Counter failed;
-    private final Semaphore places = new Semaphore(MAX_UNDER_WAY);
+    private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
     private final Map<NodeId, Pending> pending = new ConcurrentHashMap<>();
 
-    /** Failures since the last hint, and when that was. */
+    /** The failures since the last hint, and the time of that hint. */
     private record Pending(int failures, long lastHint) {}
 
     public HintSender(
             HintSettings settings, HttpClient http, JsonMapper json, MeterRegistry meters, LongSupplier nanoClock) {
         this.settings = settings;
-        this.http = http.runOn(thread).responseTimeout(settings.timeout());
+        this.http = http.runOn(eventLoop).responseTimeout(settings.timeout());
         this.json = json;
         this.nanoClock = nanoClock;
         this.sent = counter(meters, "sent");
@@ -54,38 +56,38 @@ public final class HintSender implements AutoCloseable {
 
     private static Counter counter(MeterRegistry meters, String outcome) {
         return Counter.builder("holdfast.gateway.hints")
-                .description("Hints to observers that a node failed requests")
+                .description("Hints sent to observers about failed requests to a node")
                 .tag("outcome", outcome)
                 .register(meters);
     }
 
-    /** A request to the node has failed. Returns at once. */
-    public void failed(NodeId node, String kind) {
+    /** Reports a failed request to the node. Does not block. */
+    public void reportFailure(NodeId node, String kind) {
         long now = nanoClock.getAsLong();
         long interval = settings.interval().toNanos();
         Pending counted = pending.merge(
                 node,
                 new Pending(1, now - interval),
-                (held, first) -> new Pending(held.failures() + 1, held.lastHint()));
-        // Whoever replaces the count sends it; the others' failures are in it or in the next one.
+                (existing, first) -> new Pending(existing.failures() + 1, existing.lastHint()));
+        // The thread that resets the count sends the hint. Other threads' failures are in this hint or the next.
         if (now - counted.lastHint() >= interval && pending.replace(node, counted, new Pending(0, now))) {
             NodeFailureHint hint = new NodeFailureHint(counted.failures(), kind);
-            thread.onClient(LoopResources.DEFAULT_NATIVE).next().execute(() -> tell(node, hint));
+            eventLoop.onClient(LoopResources.DEFAULT_NATIVE).next().execute(() -> notifyObservers(node, hint));
         }
     }
 
-    private void tell(NodeId node, NodeFailureHint hint) {
-        byte[] written = json.writeValueAsBytes(hint);
-        settings.observers().get().forEach(observer -> send(observer, node, written));
+    private void notifyObservers(NodeId node, NodeFailureHint hint) {
+        byte[] body = json.writeValueAsBytes(hint);
+        settings.observers().get().forEach(observer -> send(observer, node, body));
     }
 
-    /** Forgets a node that is gone. */
-    public void forget(NodeId node) {
+    /** Discards the state of a removed node. */
+    public void remove(NodeId node) {
         pending.remove(node);
     }
 
     private void send(URI observer, NodeId node, byte[] hint) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             failed.increment();
             return;
         }
@@ -93,34 +95,35 @@ public final class HintSender implements AutoCloseable {
                         .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
                         .set(HttpHeaderNames.CONTENT_LENGTH, hint.length))
                 .post()
-                .uri(address(observer, node))
+                .uri(hintsUrl(observer, node))
                 .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(hint)))
                 .response()
                 .timeout(settings.timeout())
-                .doFinally(signal -> places.release())
-                .subscribe(response -> count(observer, response.status().code()), e -> {
-                    failed.increment();
-                    log.debug("a hint to {} failed", observer, e);
-                });
+                .doFinally(signal -> permits.release())
+                .subscribe(
+                        response -> recordResponse(observer, response.status().code()), e -> {
+                            failed.increment();
+                            log.debug("Failed to send a hint to {}", observer, e);
+                        });
     }
 
-    /** A base URL may have a path, with or without a slash at its end. */
-    private static String address(URI observer, NodeId node) {
+    /** The base URL may include a path, with or without a trailing slash. */
+    private static String hintsUrl(URI observer, NodeId node) {
         return observer.toString().replaceFirst("/+$", "") + "/api/v1/nodes/" + node + "/hints";
     }
 
-    private void count(URI observer, int status) {
+    private void recordResponse(URI observer, int status) {
         if (status / 100 == 2) {
             sent.increment();
         } else {
             failed.increment();
-            log.debug("a hint to {} was answered with {}", observer, status);
+            log.debug("Observer {} responded to a hint with status {}", observer, status);
         }
     }
 
-    /** To be called when no request can fail any more. */
+    /** Stops the sender. Call this only after all requests have ended. */
     @Override
     public void close() {
-        thread.dispose();
+        eventLoop.dispose();
     }
 }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Where hints go.
+ * Settings for sending failure hints to observers.
  *
  * @param observers supplies the current base URLs of all health-service replicas
- * @param serviceToken the bearer token that this service calls others with
+ * @param serviceToken the bearer token for calls to other services
  * @param timeout of one call
- * @param interval between two hints about one node
+ * @param interval minimum time between two hints about the same node
  */
 public record HintSettings(Supplier<List<URI>> observers, String serviceToken, Duration timeout, Duration interval) {
 
-    /** Nobody is told anything. */
+    /** Sends no hints. */
     public static final HintSettings NONE =
             new HintSettings(List::of, "", Duration.ofSeconds(1), Duration.ofSeconds(1));
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.hints;
 
 /**
- * What an observer is told.
+ * The body of a hint to an observer.
  *
- * @param failures of requests to the node since the last hint
- * @param lastFailure the way the last one failed, in a word
+ * @param failures number of failed requests to the node since the last hint
+ * @param lastFailure the kind of the last failure
  */
 record NodeFailureHint(int failures, String lastFailure) {}

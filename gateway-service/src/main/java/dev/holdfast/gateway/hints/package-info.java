@@ -1,4 +1,4 @@
-/** Tells the observers which nodes failed requests, so that they check at once. */
+/** Notifies observers of failed requests, so that they check the affected nodes immediately. */
 @NullMarked
 package dev.holdfast.gateway.hints;
 

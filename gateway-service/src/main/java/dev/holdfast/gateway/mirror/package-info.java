@@ -1,4 +1,4 @@
-/** Shows nodes of another cluster what a cluster's users ask. */
+/** Mirrors a cluster's requests to the nodes of another cluster. */
 @NullMarked
 package dev.holdfast.gateway.mirror;
 

@@ -1,4 +1,4 @@
-/** How many requests a cluster may have under way, and who is refused first when that is too much. */
+/** Admission control: limits a cluster's in-flight requests, and rejects low priorities first. */
 @NullMarked
 package dev.holdfast.gateway.overload;
 

@@ -1,4 +1,4 @@
-/** How often each client may ask. */
+/** Per-client rate limiting. */
 @NullMarked
 package dev.holdfast.gateway.ratelimit;
 

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * How many retries a cluster may have: over the last 10 s, no more than a share of its requests plus a minimum. So a
- * cluster that fails as a whole is not brought down by its own retries. Safe for use by many threads.
+ * Limits a cluster's retries over the last 10 s to a percentage of its requests plus a minimum, so that retries do not
+ * overload a cluster that is failing as a whole. Thread-safe.
  */
 public final class RetryBudget {
 
@@ -26,16 +26,16 @@ public final class RetryBudget {
         this.origin = nanoClock.getAsLong();
     }
 
-    public synchronized void countRequest() {
-        moveOn();
+    public synchronized void recordRequest() {
+        advanceWindow();
         requests[(int) (newestSlot % SLOTS)]++;
         requestsInWindow++;
     }
 
-    /** Takes one retry out of the budget; false when none is left. */
-    public synchronized boolean tryTake(Retries settings) {
-        moveOn();
-        return takeWithin(allowed(settings));
+    /** Takes one retry from the budget. Returns false if the budget is exhausted. */
+    public synchronized boolean tryAcquire(Retries settings) {
+        advanceWindow();
+        return acquireWithin(allowed(settings));
     }
 
     private long allowed(Retries settings) {
@@ -43,7 +43,7 @@ public final class RetryBudget {
                 + (long) settings.budgetMinimumPerSecond() * SLOTS;
     }
 
-    private boolean takeWithin(long allowed) {
+    private boolean acquireWithin(long allowed) {
         if (retriesInWindow >= allowed) {
             return false;
         }
@@ -52,7 +52,7 @@ public final class RetryBudget {
         return true;
     }
 
-    private void moveOn() {
+    private void advanceWindow() {
         long slot = (nanoClock.getAsLong() - origin) / SLOT_NANOS;
         for (long passed = Math.max(newestSlot + 1, slot - SLOTS + 1); passed <= slot; passed++) {
             int index = (int) (passed % SLOTS);

@@ -2,7 +2,7 @@ package dev.holdfast.gateway.retry;
 
 import java.util.Set;
 
-/** Which requests may be tried again without the risk of doing twice what was asked once. */
+/** Decides which requests can be retried without the risk of duplicating their effect. */
 public final class RetryRules {
 
     private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
@@ -11,35 +11,36 @@ public final class RetryRules {
 
     private RetryRules() {}
 
-    /** Whether the request changes nothing, so that two nodes may do it at once (RFC 9110, 9.2.1). */
+    /** Returns whether the method is read-only, so that two nodes may process it at once (RFC 9110, section 9.2.1). */
     public static boolean isSafe(String method) {
         return SAFE.contains(method);
     }
 
-    /** Whether doing the request twice has the effect of doing it once (RFC 9110, 9.2.2). */
+    /** Returns whether repeating the request has the same effect as sending it once (RFC 9110, section 9.2.2). */
     public static boolean isIdempotent(String method) {
         return IDEMPOTENT.contains(method);
     }
 
     /**
-     * Whether the request may go to another node after the failure.
+     * Returns whether the request can be retried on another node after this failure.
      *
-     * @param bodyConsumed whether any of the request's body was read; it can't be read again
+     * @param bodyConsumed whether any of the request body was read; it cannot be read again
      */
-    public static boolean mayRetry(TryFailure failure, boolean idempotent, boolean bodyConsumed) {
-        return !bodyConsumed && failure != TryFailure.OVERSIZED_HEAD && (failure.neverSent() || idempotent);
+    public static boolean canRetry(AttemptFailure failure, boolean idempotent, boolean bodyConsumed) {
+        return !bodyConsumed && failure != AttemptFailure.OVERSIZED_HEAD && (failure.wasNeverSent() || idempotent);
     }
 
     /**
-     * When a node counts as silent for a request, by the monotonic clock: when it has answered nobody for {@code farOver}, and also
-     * for as long as it had answered others while the request waited. So a request that a node froze upon is found out soon, and one
-     * that is only slow, on a node that is well, is seldom sent to two nodes, however long it takes.
+     * Returns the monotonic time from which a node counts as unresponsive for a request. The node must have sent no
+     * response for {@code hedgeDelay}, and for as long as it kept responding to other requests while this one waited. A
+     * frozen node is thus detected quickly, while a slow request on a healthy node is rarely hedged, however long it
+     * takes.
      *
-     * @param begunAt when the request went to the node
-     * @param lastAnswer of the node to anybody since then; {@code begunAt} when there was none
-     * @param farOver after how many nanoseconds an answer is far later than usual
+     * @param startedAt when the request was sent to the node
+     * @param lastResponse the node's last response to any request since then; {@code startedAt} if there was none
+     * @param hedgeDelay the latency, in nanoseconds, that is far above normal
      */
-    public static long silentFrom(long begunAt, long lastAnswer, long farOver) {
-        return lastAnswer + Math.max(farOver, lastAnswer - begunAt);
+    public static long unresponsiveFrom(long startedAt, long lastResponse, long hedgeDelay) {
+        return lastResponse + Math.max(hedgeDelay, lastResponse - startedAt);
     }
 }

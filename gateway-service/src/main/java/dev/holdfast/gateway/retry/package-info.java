@@ -1,4 +1,4 @@
-/** Which requests may be tried again, and how many. */
+/** Retry rules, retry budgets and the hedge delay. */
 @NullMarked
 package dev.holdfast.gateway.retry;
 

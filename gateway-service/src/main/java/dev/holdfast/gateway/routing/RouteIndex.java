@@ -12,32 +12,32 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the route of a host and path: one hash lookup for each label of the host and each segment of the path, however
- * many routes there are.
+ * Finds the route for a host and path, with one hash lookup per host label and path segment, regardless of the number
+ * of routes.
  *
- * <p>Paths are read as the most liberal node would read them: all that is encoded is what it stands for, encoded slashes and
- * backslashes are slashes, several in a row are one, and a name's parameters ({@code ;x=y}) are no part of it. So no spelling
- * by which a node can be reached leads past its route. Where a slash is encoded among parameters, some nodes read on after it and
- * others don't: a path that belongs to another route for each of them belongs to none.
+ * <p>Paths are interpreted as the most lenient node would: percent-encoding is decoded, encoded slashes and backslashes
+ * are separators, repeated slashes are merged, and path parameters ({@code ;x=y}) are ignored. No alternative spelling
+ * of a path can therefore bypass its route. Nodes disagree on whether an encoded slash ends path parameters. If the two
+ * interpretations match different routes, the path matches none.
  */
 final class RouteIndex {
 
     private static final String WILDCARD = "*.";
 
-    /** Any character that doesn't end a name's parameters. */
-    private static final char NO_SLASH = ';';
+    /** Any character that does not end path parameters. */
+    private static final char NON_SEPARATOR = ';';
 
-    /** A route and the cluster it leads to. */
-    record Owned(ClusterId cluster, Route route) {}
+    /** A route and its cluster. */
+    record ClusterRoute(ClusterId cluster, Route route) {}
 
     private final Map<String, Segment> exactHosts = new HashMap<>();
     private final Map<String, Segment> domains = new HashMap<>();
     private final Segment anyHost = new Segment();
 
-    /** Where two clusters claim one route, the first by id has it. */
+    /** If two clusters declare the same route, the cluster with the lower ID wins. */
     RouteIndex(SortedMap<ClusterId, List<Route>> routes) {
-        routes.forEach(
-                (cluster, its) -> its.forEach(route -> rootOf(route.host()).add(new Owned(cluster, route))));
+        routes.forEach((cluster, clusterRoutes) ->
+                clusterRoutes.forEach(route -> rootOf(route.host()).add(new ClusterRoute(cluster, route))));
     }
 
     private Segment rootOf(String host) {
@@ -50,22 +50,22 @@ final class RouteIndex {
     }
 
     /**
-     * The longest matching prefix of the most exact host that has one; null when none matches.
+     * Returns the longest matching prefix of the most specific matching host, or null if there is none.
      *
-     * @param host as in a Host header, in any case, with or without a port; empty when the request has none
-     * @param encoded the path, without dot segments
+     * @param host the Host header, in any case and with an optional port; empty if the request has none
+     * @param encoded the percent-encoded path, without dot segments
      */
     @Nullable
-    Owned find(String host, String encoded) {
-        String name = normalised(host);
-        String path = decoded(encoded, '/');
-        Owned found = findDecoded(name, path);
-        String other = path.indexOf(';') < 0 ? path : decoded(encoded, NO_SLASH);
+    ClusterRoute find(String host, String encoded) {
+        String name = normalizeHost(host);
+        String path = decode(encoded, '/');
+        ClusterRoute found = findDecoded(name, path);
+        String other = path.indexOf(';') < 0 ? path : decode(encoded, NON_SEPARATOR);
         return other.equals(path) || Objects.equals(found, findDecoded(name, other)) ? found : null;
     }
 
-    private @Nullable Owned findDecoded(String name, String path) {
-        Owned found = find(exactHosts.get(name), path);
+    private @Nullable ClusterRoute findDecoded(String name, String path) {
+        ClusterRoute found = find(exactHosts.get(name), path);
         int dot = domains.isEmpty() ? -1 : name.indexOf('.');
         while (found == null && dot >= 0) {
             found = find(domains.get(name.substring(dot + 1)), path);
@@ -74,12 +74,12 @@ final class RouteIndex {
         return found != null ? found : anyHost.find(path);
     }
 
-    private static @Nullable Owned find(@Nullable Segment root, String path) {
+    private static @Nullable ClusterRoute find(@Nullable Segment root, String path) {
         return root == null ? null : root.find(path);
     }
 
-    private static String normalised(String host) {
-        // The port starts at the last colon, unless that stands inside the brackets of an IPv6 address.
+    private static String normalizeHost(String host) {
+        // The port follows the last colon, unless that colon is inside a bracketed IPv6 address.
         int colon = host.lastIndexOf(':');
         int end = colon > host.lastIndexOf(']') ? colon : host.length();
         if (end > 0 && host.charAt(end - 1) == '.') {
@@ -89,11 +89,11 @@ final class RouteIndex {
     }
 
     /**
-     * One character for each byte, which is all the same for comparing.
+     * Decodes each byte to one character, which is sufficient for comparison.
      *
-     * @param slashInParameters what stands for a slash that is encoded among a name's parameters
+     * @param slashInParameters the replacement for an encoded slash inside path parameters
      */
-    private static String decoded(String path, char slashInParameters) {
+    private static String decode(String path, char slashInParameters) {
         if (path.indexOf('%') < 0) {
             return path;
         }
@@ -116,53 +116,53 @@ final class RouteIndex {
         return decoded.toString();
     }
 
-    /** One segment of path prefixes, and what lies below it. */
+    /** A node in the trie of path prefixes. */
     private static final class Segment {
 
-        private final Map<String, Segment> next = new HashMap<>();
-        private @Nullable Owned owned;
+        private final Map<String, Segment> children = new HashMap<>();
+        private @Nullable ClusterRoute clusterRoute;
 
-        void add(Owned route) {
-            Segment at = this;
-            for (String name : decoded(route.route().pathPrefix(), '/').split("/", -1)) {
+        void add(ClusterRoute route) {
+            Segment current = this;
+            for (String name : decode(route.route().pathPrefix(), '/').split("/", -1)) {
                 if (!name.isEmpty()) {
-                    at = at.next.computeIfAbsent(name, absent -> new Segment());
+                    current = current.children.computeIfAbsent(name, absent -> new Segment());
                 }
             }
-            if (at.owned == null) {
-                at.owned = route;
+            if (current.clusterRoute == null) {
+                current.clusterRoute = route;
             }
         }
 
         @Nullable
-        Owned find(String path) {
-            Segment at = this;
-            Owned longest = owned;
+        ClusterRoute find(String path) {
+            Segment current = this;
+            ClusterRoute longest = clusterRoute;
             int start = 1;
-            while (!at.next.isEmpty() && start <= path.length()) {
+            while (!current.children.isEmpty() && start <= path.length()) {
                 int slash = path.indexOf('/', start);
                 int end = slash < 0 ? path.length() : slash;
                 if (end > start) {
-                    Segment below = at.below(path.substring(start, end));
-                    if (below == null) {
+                    Segment child = current.child(path.substring(start, end));
+                    if (child == null) {
                         break;
                     }
-                    at = below;
-                    longest = at.owned != null ? at.owned : longest;
+                    current = child;
+                    longest = current.clusterRoute != null ? current.clusterRoute : longest;
                 }
                 start = end + 1;
             }
             return longest;
         }
 
-        private @Nullable Segment below(String name) {
-            Segment named = next.get(name);
+        private @Nullable Segment child(String name) {
+            Segment named = children.get(name);
             int parameters = named == null ? name.indexOf(';') : -1;
             if (parameters == 0) {
-                // Without them nothing is left between two slashes.
+                // The segment consists only of parameters, so it is empty.
                 return this;
             }
-            return parameters < 0 ? named : next.get(name.substring(0, parameters));
+            return parameters < 0 ? named : children.get(name.substring(0, parameters));
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.holdfast.gateway.routing;
 import dev.holdfast.model.topology.Route;
 
 /**
- * What a request belongs to.
+ * The result of a route lookup.
  *
- * @param route by which it was found, with its own settings
+ * @param route the matching route, with its settings
  */
 public record RouteMatch(RoutedCluster cluster, Route route) {}

@@ -29,37 +29,37 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster as routing sees it. The same instance stands for it in every table until something about it changes. */
+/** The routing view of a cluster. Successive routing tables reuse the same instance until the cluster changes. */
 public final class RoutedCluster {
 
     private static final String NEWEST = "newest";
 
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]*");
 
-    /** That a node can be declared in. */
+    /** The number of tiers that a node can be assigned to. */
     private static final int TIERS = 10;
 
-    private final ClusterState.Members members;
-    private final Set<NodeId> names = new HashSet<>();
+    private final ClusterState.ClusterSnapshot clusterSnapshot;
+    private final Set<NodeId> nodeIds = new HashSet<>();
     private final Map<NodeId, Target> serving = new LinkedHashMap<>();
     private final Priority highestPriority;
-    private final RegionSequence regions;
+    private final RegionPriorities regions;
 
-    RoutedCluster(ClusterState.Members members) {
-        this(members, RegionSequence.NONE);
+    RoutedCluster(ClusterState.ClusterSnapshot clusterSnapshot) {
+        this(clusterSnapshot, RegionPriorities.NONE);
     }
 
-    private RoutedCluster(ClusterState.Members members, RegionSequence regions) {
-        this.members = members;
+    private RoutedCluster(ClusterState.ClusterSnapshot clusterSnapshot, RegionPriorities regions) {
+        this.clusterSnapshot = clusterSnapshot;
         this.regions = regions;
         this.highestPriority = settings().routes().stream()
                 .map(Route::priority)
                 .max(naturalOrder())
                 .orElse(Priority.NORMAL);
-        for (Node node : members.nodes()) {
-            names.add(node.id());
-            Optional<NodeHealth> health = members.healthOf(node.id());
-            if (serves(node, health)) {
+        for (Node node : clusterSnapshot.nodes()) {
+            nodeIds.add(node.id());
+            Optional<NodeHealth> health = clusterSnapshot.healthOf(node.id());
+            if (isServing(node, health)) {
                 serving.put(
                         node.id(),
                         new Target(
@@ -67,49 +67,54 @@ public final class RoutedCluster {
                                 node.region(),
                                 node.zone(),
                                 node.address(),
-                                Math.max(1, members.share(node)),
-                                members.takesTraffic(node),
+                                Math.max(1, clusterSnapshot.share(node)),
+                                clusterSnapshot.takesTraffic(node),
                                 tier(node),
                                 node.labels()));
             }
         }
     }
 
-    private boolean serves(Node node, Optional<NodeHealth> health) {
-        if (members.isCutOff(node)) {
+    private boolean isServing(Node node, Optional<NodeHealth> health) {
+        if (clusterSnapshot.isBlockedByRoutingControl(node)) {
             return false;
         }
-        if (settings().leadsToPrimaryAlone()) {
-            return isActive(node.id());
+        if (settings().routesToPrimaryOnly()) {
+            return isConfirmedPrimary(node.id());
         }
-        return !members.isSpareAtRest(node)
+        return !clusterSnapshot.isInactiveSpare(node)
                 && node.adminState() == AdminState.ENABLED
                 && node.weight() > 0
                 && node.phase(settings(), health) == NodePhase.SERVING;
     }
 
-    /** While the old one is being fenced it is still the only one there is; a new one is led to once it has been seen. */
-    private boolean isActive(NodeId node) {
-        return members.primary()
-                .map(known -> known.record().reign())
-                .filter(reign -> reign.confirmed() && reign.primary().equals(node))
+    /** The old primary remains the target while it is being fenced. A new primary gets traffic once it is confirmed. */
+    private boolean isConfirmedPrimary(NodeId node) {
+        return clusterSnapshot
+                .primary()
+                .map(known -> known.record().primaryState())
+                .filter(primaryState ->
+                        primaryState.confirmed() && primaryState.primary().equals(node))
                 .isPresent();
     }
 
     public ClusterId id() {
-        return members.cluster().id();
+        return clusterSnapshot.cluster().id();
     }
 
     public ClusterSettings settings() {
-        return members.cluster().settings();
+        return clusterSnapshot.cluster().settings();
     }
 
-    /** Of its routes. */
+    /** Returns the highest priority of any route of the cluster. */
     public Priority highestPriority() {
         return highestPriority;
     }
 
-    /** The nodes that could get requests, healthy or not, ordered by id. Draining and joining nodes are not among them, nor those that are cut off. */
+    /**
+     * Returns the nodes that are eligible for requests regardless of health, sorted by ID. Excludes nodes that are
+     * draining, joining or turned off by a routing control.
+     */
     public Collection<Target> serving() {
         return Collections.unmodifiableCollection(serving.values());
     }
@@ -118,89 +123,92 @@ public final class RoutedCluster {
         return serving.get(node);
     }
 
-    /** Every node that the cluster's requests may go to, whatever its state. */
+    /** Returns all nodes of the cluster, regardless of their state. */
     public Set<NodeId> nodes() {
-        return Collections.unmodifiableSet(names);
+        return Collections.unmodifiableSet(nodeIds);
     }
 
     /**
-     * Where its requests may go, by region.
+     * Returns the node addresses by region.
      *
-     * @param serving only the nodes that take traffic; otherwise all, whatever the state of nodes and regions
+     * @param serving whether to include only nodes that receive traffic; otherwise node and region states are ignored
      */
     public Map<RegionId, List<Endpoint>> addresses(boolean serving) {
-        return members.nodes().stream()
-                .filter(node -> !serving || members.takesTraffic(node))
+        return clusterSnapshot.nodes().stream()
+                .filter(node -> !serving || clusterSnapshot.takesTraffic(node))
                 .collect(Collectors.groupingBy(Node::region, Collectors.mapping(Node::address, Collectors.toList())));
     }
 
-    /** Where the node stands; empty when the cluster's requests never go there. */
+    /** Returns the region of the node, or empty if the cluster does not route to the node. */
     public Optional<RegionId> regionOf(NodeId node) {
-        return members.nodes().stream()
+        return clusterSnapshot.nodes().stream()
                 .filter(member -> member.id().equals(node))
                 .map(Node::region)
                 .findFirst();
     }
 
-    /** What the nodes of each tier weigh together, as {@link Target#weight()} has it, those that don't serve now included. */
+    /**
+     * Returns the total weight of each tier in the unit of {@link Target#weight()}, including nodes that are not
+     * serving.
+     */
     public Map<Integer, Integer> weightByTier() {
         Map<Integer, Integer> weights = new HashMap<>();
-        members.nodes().stream()
-                .filter(node -> node.weight() > 0 && !members.isSpareAtRest(node))
-                .forEach(node ->
-                        weights.merge(tier(node), node.weight() * ClusterState.Members.WHOLE_SHARE, Integer::sum));
+        clusterSnapshot.nodes().stream()
+                .filter(node -> node.weight() > 0 && !clusterSnapshot.isInactiveSpare(node))
+                .forEach(node -> weights.merge(
+                        tier(node), node.weight() * ClusterState.ClusterSnapshot.FULL_SHARE, Integer::sum));
         return weights;
     }
 
     /**
-     * The cluster as if it had only the nodes with these labels. In the place of a release, {@code newest} stands for the last one that
-     * was deployed; its nodes get these requests also while they have no share of the others.
+     * Returns a view with only the nodes that have these labels. The release label {@code newest} selects the most
+     * recently deployed release, whose nodes receive these requests even if their weight is 0.
      */
-    public RoutedCluster only(Map<String, String> labels) {
+    public RoutedCluster withLabels(Map<String, String> labels) {
         if (labels.isEmpty()) {
             return this;
         }
-        boolean isPreview = NEWEST.equals(labels.get(Node.RELEASE));
-        Map<String, String> wanted = new HashMap<>(labels);
+        boolean isPreview = NEWEST.equals(labels.get(Node.RELEASE_LABEL));
+        Map<String, String> requested = new HashMap<>(labels);
         if (isPreview) {
-            newestRelease().ifPresent(release -> wanted.put(Node.RELEASE, release));
+            newestRelease().ifPresent(release -> requested.put(Node.RELEASE_LABEL, release));
         }
-        List<Node> nodes = members.nodes().stream()
-                .filter(node -> node.labels().entrySet().containsAll(wanted.entrySet()))
+        List<Node> nodes = clusterSnapshot.nodes().stream()
+                .filter(node -> node.labels().entrySet().containsAll(requested.entrySet()))
                 .map(node -> isPreview ? node.withWeight(Math.max(1, node.weight())) : node)
                 .toList();
-        return new RoutedCluster(members.withNodes(nodes), regions);
+        return new RoutedCluster(clusterSnapshot.withNodes(nodes), regions);
     }
 
     private Optional<String> newestRelease() {
-        return members.nodes().stream()
-                .flatMap(node -> Stream.ofNullable(node.labels().get(Node.RELEASE)))
+        return clusterSnapshot.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.labels().get(Node.RELEASE_LABEL)))
                 .filter(release -> NUMBER.matcher(release).matches())
                 .max(Comparator.comparingInt(String::length).thenComparing(naturalOrder()));
     }
 
-    /** The cluster with all nodes of an earlier region in tiers before those of a later one. */
-    public RoutedCluster asked(RegionSequence wanted) {
-        return wanted.isNone() ? this : new RoutedCluster(members, wanted);
+    /** Returns a view in which all tiers of a preferred region precede those of later regions. */
+    public RoutedCluster withRegionPriorities(RegionPriorities requested) {
+        return requested.isEmpty() ? this : new RoutedCluster(clusterSnapshot, requested);
     }
 
     private int tier(Node node) {
-        return regions.place(node.region()) * TIERS + node.failover().tier();
+        return regions.rank(node.region()) * TIERS + node.failover().tier();
     }
 
-    /** Whether regional gateways stand for its nodes. */
+    /** Returns whether the nodes of this view are regional gateways. */
     public boolean isBehindGateways() {
-        return members.nodes().stream().anyMatch(node -> !node.cluster().equals(id()));
+        return clusterSnapshot.nodes().stream().anyMatch(node -> !node.cluster().equals(id()));
     }
 
-    /** Those that belong to it; regional gateways, which stand for others' nodes, don't. */
+    /** Returns the nodes that belong to the cluster itself, excluding substituted regional gateways. */
     Stream<NodeId> ownNodes() {
-        return members.nodes().stream()
+        return clusterSnapshot.nodes().stream()
                 .filter(node -> node.cluster().equals(id()))
                 .map(Node::id);
     }
 
-    boolean stillIs(ClusterState.Members newer) {
-        return members.equals(newer);
+    boolean isBuiltFrom(ClusterState.ClusterSnapshot newer) {
+        return clusterSnapshot.equals(newer);
     }
 }

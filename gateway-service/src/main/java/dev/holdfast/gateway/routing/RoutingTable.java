@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which cluster a request belongs to, at one revision. A pure function of the {@link ClusterState}. */
+/** Maps requests to clusters, at one revision. A pure function of the {@link ClusterState}. */
 public final class RoutingTable {
 
     public static final RoutingTable EMPTY = new RoutingTable(
@@ -24,7 +24,7 @@ public final class RoutingTable {
     private final Revision revision;
     private final Map<RegionId, Integer> regionShares;
     private final Map<ClusterId, RoutedCluster> clusters;
-    private final Map<NodeId, ClusterId> homes;
+    private final Map<NodeId, ClusterId> clusterByNode;
     private final SortedMap<ClusterId, List<Route>> routes;
     private final RouteIndex index;
 
@@ -32,42 +32,51 @@ public final class RoutingTable {
             Revision revision,
             Map<RegionId, Integer> regionShares,
             Map<ClusterId, RoutedCluster> clusters,
-            Map<NodeId, ClusterId> homes,
+            Map<NodeId, ClusterId> clusterByNode,
             SortedMap<ClusterId, List<Route>> routes,
             RouteIndex index) {
         this.revision = revision;
         this.regionShares = regionShares;
         this.clusters = clusters;
-        this.homes = homes;
+        this.clusterByNode = clusterByNode;
         this.routes = routes;
         this.index = index;
     }
 
-    /** The table of {@code state}; what {@code previous} has in common with it is reused, and makes no difference else. */
+    /**
+     * Builds the table for {@code state}. Unchanged parts of {@code previous} are reused, which does not affect the
+     * result.
+     */
     public static RoutingTable of(ClusterState state, RoutingTable previous) {
         Map<ClusterId, RoutedCluster> clusters = new HashMap<>();
         SortedMap<ClusterId, List<Route>> routes = new TreeMap<>();
-        state.clusters().forEach((id, members) -> {
-            RoutedCluster known = previous.clusters.get(id);
-            clusters.put(id, known != null && known.stillIs(members) ? known : new RoutedCluster(members));
-            routes.put(id, members.cluster().settings().routes());
+        state.clusters().forEach((id, clusterSnapshot) -> {
+            RoutedCluster cached = previous.clusters.get(id);
+            clusters.put(
+                    id,
+                    cached != null && cached.isBuiltFrom(clusterSnapshot)
+                            ? cached
+                            : new RoutedCluster(clusterSnapshot));
+            routes.put(id, clusterSnapshot.cluster().settings().routes());
         });
         RouteIndex index = routes.equals(previous.routes) ? previous.index : new RouteIndex(routes);
         return new RoutingTable(
-                state.revision(), state.off().shares(), clusters, homes(clusters, previous), routes, index);
+                state.revision(), state.off().shares(), clusters, clusterByNode(clusters, previous), routes, index);
     }
 
-    /** The cluster of each node. Most changes move none, and there may be thousands. */
-    private static Map<NodeId, ClusterId> homes(Map<ClusterId, RoutedCluster> clusters, RoutingTable previous) {
+    /**
+     * Maps each node to its cluster. The previous map is reused if possible, because there may be thousands of nodes.
+     */
+    private static Map<NodeId, ClusterId> clusterByNode(Map<ClusterId, RoutedCluster> clusters, RoutingTable previous) {
         boolean same = clusters.keySet().equals(previous.clusters.keySet())
                 && clusters.values().stream()
                         .allMatch(cluster -> hasSameNodes(cluster, previous.cluster(cluster.id())));
         if (same) {
-            return previous.homes;
+            return previous.clusterByNode;
         }
-        Map<NodeId, ClusterId> homes = new HashMap<>();
-        clusters.forEach((id, cluster) -> cluster.ownNodes().forEach(node -> homes.put(node, id)));
-        return homes;
+        Map<NodeId, ClusterId> clusterByNode = new HashMap<>();
+        clusters.forEach((id, cluster) -> cluster.ownNodes().forEach(node -> clusterByNode.put(node, id)));
+        return clusterByNode;
     }
 
     private static boolean hasSameNodes(RoutedCluster now, @Nullable RoutedCluster before) {
@@ -78,19 +87,19 @@ public final class RoutingTable {
         return revision;
     }
 
-    /** Percent of its usual traffic for each region that gets less. */
+    /** Returns the traffic percentage of each region that receives less than its normal traffic. */
     public Map<RegionId, Integer> regionShares() {
         return regionShares;
     }
 
     /**
-     * The route of the request, with the longest matching prefix of the most exact host. Null when there is none.
+     * Returns the route with the longest matching prefix of the most specific host, or null if there is none.
      *
-     * @param host as in a Host header; empty when the request has none
-     * @param path encoded, without dot segments
+     * @param host the Host header; empty if the request has none
+     * @param path the percent-encoded path, without dot segments
      */
     public @Nullable RouteMatch match(String host, String path) {
-        RouteIndex.Owned found = index.find(host, path);
+        RouteIndex.ClusterRoute found = index.find(host, path);
         if (found == null) {
             return null;
         }
@@ -106,9 +115,9 @@ public final class RoutingTable {
         return clusters.values();
     }
 
-    /** The cluster that the node belongs to, whatever the node's state; null when the table has none. */
+    /** Returns the cluster of the node regardless of the node state, or null if the node is not in the table. */
     public @Nullable RoutedCluster clusterOf(NodeId node) {
-        ClusterId home = homes.get(node);
-        return home == null ? null : clusters.get(home);
+        ClusterId clusterId = clusterByNode.get(node);
+        return clusterId == null ? null : clusters.get(clusterId);
     }
 }

@@ -8,12 +8,12 @@ import dev.holdfast.model.topology.ZoneId;
 import java.util.Map;
 
 /**
- * A serving node: enabled, synchronised, and of some weight.
+ * A serving node: enabled, synchronized, and with a positive weight.
  *
- * @param weight its share of requests relative to its peers now, above 0 (see {@link ClusterState.Members#share}), or the part of that
- *     which the node can bear
- * @param healthy by the last decision of a quorum; only in panic does an unhealthy one get requests
- * @param tier 0 is asked first, others when those before them don't suffice
+ * @param weight the current relative weight, above 0 (see {@link ClusterState.ClusterSnapshot#share}); reduced during slow
+ *     start
+ * @param healthy the last quorum verdict; an unhealthy node receives requests only in panic mode
+ * @param tier the priority level; 0 is used first, and higher tiers receive the spillover
  */
 public record Target(
         NodeId id,
@@ -25,17 +25,17 @@ public record Target(
         int tier,
         Map<String, String> labels) {
 
-    /** In the first tier and without labels. */
+    /** Creates a target in the first tier, without labels. */
     public Target(NodeId id, RegionId region, ZoneId zone, Endpoint address, int weight, boolean healthy) {
         this(id, region, zone, address, weight, healthy, 0, Map.of());
     }
 
-    /** The target with this part of its weight, and at least with the least there is. */
-    public Target bearing(double part) {
-        return new Target(id, region, zone, address, Math.max(1, (int) (weight * part)), healthy, tier, labels);
+    /** Returns a copy with the given fraction of the weight, but at least 1. */
+    public Target withWeightFraction(double fraction) {
+        return new Target(id, region, zone, address, Math.max(1, (int) (weight * fraction)), healthy, tier, labels);
     }
 
-    public Place place() {
-        return new Place(region, zone);
+    public Locality locality() {
+        return new Locality(region, zone);
     }
 }

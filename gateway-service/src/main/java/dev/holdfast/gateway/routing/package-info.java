@@ -1,4 +1,4 @@
-/** Which cluster a request belongs to, as a pure function of the cluster state. */
+/** Maps requests to clusters, as a pure function of the cluster state. */
 @NullMarked
 package dev.holdfast.gateway.routing;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.snapshot;
 
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.Members;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import java.io.BufferedOutputStream;
@@ -32,21 +32,23 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The file that holds the last good cluster state. It is replaced whole: a reader finds the old state or the new one. Only
- * its owner may read it, and the clusters' hooks, which a gateway never calls, are left out: they may hold
- * secrets.
+ * Stores the last known good cluster state in a file, which is replaced atomically. Only the owner can read the file.
+ * Cluster hooks are omitted, because they may contain secrets and the gateway never calls them.
  */
 public final class SnapshotFile {
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotFile.class);
 
-    /** Grows with every change that older gateways can't read. */
+    /** Incremented for every change that older gateways cannot read. */
     private static final int FORMAT = 1;
 
     private static final Set<StandardOpenOption> NEW_FILE =
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
-    /** Thousands of nodes are megabytes, which as one array would hold up requests while the collector copies them. */
+    /**
+     * The output is streamed. With thousands of nodes, a single array of several megabytes would stall requests during
+     * garbage collection.
+     */
     private static final int BUFFER_SIZE = 64 * 1024;
 
     private final Path file;
@@ -56,7 +58,7 @@ public final class SnapshotFile {
     /**
      * The content of the file.
      *
-     * @param writtenAt by the gateway's clock
+     * @param writtenAt the write time according to the clock of the gateway
      */
     public record Snapshot(int format, Instant writtenAt, ClusterState state) {
 
@@ -72,51 +74,54 @@ public final class SnapshotFile {
         this.writer = json.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET);
     }
 
-    /** Empty when there is no file or it can't be used; a file that can't be used is set aside, under a name that says so. */
+    /**
+     * Returns empty if the file is missing or unusable. A file with invalid content is renamed with the suffix
+     * {@code .unusable}.
+     */
     public Optional<Snapshot> read() {
         try {
             @Nullable Snapshot snapshot = json.readValue(Files.readAllBytes(file), Snapshot.class);
             if (snapshot == null) {
-                setAside("holds nothing");
+                quarantine("is empty");
                 return Optional.empty();
             }
             if (snapshot.format() != FORMAT) {
-                setAside("has format " + snapshot.format() + ", and this gateway reads " + FORMAT);
+                quarantine("has format " + snapshot.format() + ", but this gateway requires format " + FORMAT);
                 return Optional.empty();
             }
             return Optional.of(snapshot);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JacksonException e) {
-            setAside("can't be read: " + e.getOriginalMessage());
+            quarantine("cannot be parsed: " + e.getOriginalMessage());
             return Optional.empty();
         } catch (IOException e) {
-            log.error("the snapshot {} can't be read; starting without one", file, e);
+            log.error("Cannot read snapshot {}; starting without a snapshot", file, e);
             return Optional.empty();
         }
     }
 
-    private void setAside(String reason) {
-        Path aside = file.resolveSibling(file.getFileName() + ".unusable");
+    private void quarantine(String reason) {
+        Path quarantined = file.resolveSibling(file.getFileName() + ".unusable");
         try {
-            Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
-            log.error("the snapshot {} {}; it is now {}, and the gateway starts without one", file, reason, aside);
+            Files.move(file, quarantined, StandardCopyOption.REPLACE_EXISTING);
+            log.error("Snapshot {} {}; moved it to {} and starting without a snapshot", file, reason, quarantined);
         } catch (IOException e) {
-            log.error("the snapshot {} {}; starting without one, and it can't be moved away", file, reason, e);
+            log.error("Snapshot {} {} and cannot be moved; starting without a snapshot", file, reason, e);
         }
     }
 
     private static ClusterState withoutHooks(ClusterState state) {
-        Map<ClusterId, Members> clusters = new HashMap<>(state.clusters());
-        clusters.replaceAll((id, members) -> new Members(
-                withoutHooks(members.cluster()),
-                members.nodes(),
-                members.health(),
-                members.primary(),
-                members.spares(),
-                members.traffic(),
-                members.off()));
-        return new ClusterState(state.revision(), state.regions(), clusters, state.pausedEverywhere(), state.off());
+        Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(state.clusters());
+        clusters.replaceAll((id, clusterSnapshot) -> new ClusterSnapshot(
+                withoutHooks(clusterSnapshot.cluster()),
+                clusterSnapshot.nodes(),
+                clusterSnapshot.health(),
+                clusterSnapshot.primary(),
+                clusterSnapshot.spares(),
+                clusterSnapshot.traffic(),
+                clusterSnapshot.off()));
+        return new ClusterState(state.revision(), state.regions(), clusters, state.globalPause(), state.off());
     }
 
     private static Cluster withoutHooks(Cluster cluster) {
@@ -132,10 +137,10 @@ public final class SnapshotFile {
                 : new FileAttribute<?>[0];
     }
 
-    /** Replaces the file. When this fails, the old file is as it was. */
+    /** Replaces the file atomically. On failure, the old file is unchanged. */
     public void write(ClusterState state, Instant now) throws IOException {
-        Path folder = file.getParent();
-        Files.createDirectories(folder);
+        Path parent = file.getParent();
+        Files.createDirectories(parent);
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(temporary);
         try (FileChannel channel = FileChannel.open(temporary, NEW_FILE, ownerOnly());
@@ -145,7 +150,7 @@ public final class SnapshotFile {
             channel.force(true);
         }
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
+        try (FileChannel directory = FileChannel.open(parent, StandardOpenOption.READ)) {
             directory.force(true);
         }
     }

@@ -1,4 +1,4 @@
-/** The last good cluster state on disk, for a start while the store is away. */
+/** Stores the last known good cluster state on disk, so that the gateway can start while the store is unreachable. */
 @NullMarked
 package dev.holdfast.gateway.snapshot;
 

@@ -1,4 +1,4 @@
-/** What clusters may want done with requests before these go to nodes, and how it is put between the two. */
+/** The extension point for optional per-cluster processing of requests before they are forwarded to nodes. */
 @NullMarked
 package dev.holdfast.gateway.stage;
 

@@ -1,19 +1,19 @@
 package dev.holdfast.gateway.tcp;
 
-/** Why a connection that was joined to a node has ended. */
+/** The reason why an established connection was closed. */
 enum CloseCause {
-    /** Both sides had ended it. */
+    /** Both sides closed the connection normally. */
     ENDED("ended"),
-    /** One side broke it off. */
+    /** One side aborted the connection. */
     BROKEN("broken"),
-    /** The newest epoch has another primary. */
+    /** The latest epoch has a different primary. */
     EPOCH("epoch"),
-    /** The standby became primary, doubtful or unhealthy, or left. */
-    UNFIT("unfit"),
-    /** Nothing passed for the declared time. */
+    /** The standby was promoted or removed, became unhealthy, or is pending reinitialization. */
+    INELIGIBLE("ineligible"),
+    /** The idle timeout expired. */
     IDLE("idle"),
-    /** Its listener or its cluster is gone, or the gateway stops. */
-    WITHDRAWN("withdrawn");
+    /** The listener or cluster was removed, or the gateway is shutting down. */
+    LISTENER_CLOSED("listener-closed");
 
     private final String tag;
 

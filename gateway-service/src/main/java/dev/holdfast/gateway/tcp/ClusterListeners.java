@@ -1,12 +1,12 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.gateway.tcp.route.FollowedPrimary;
 import dev.holdfast.gateway.tcp.route.ListenerId;
 import dev.holdfast.gateway.tcp.route.ListenerKind;
 import dev.holdfast.gateway.tcp.route.ListenerPlan;
 import dev.holdfast.gateway.tcp.route.ReadOnlyRoute;
 import dev.holdfast.gateway.tcp.route.ReadWriteRoute;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
+import dev.holdfast.gateway.tcp.route.TrackedPrimary;
 import dev.holdfast.model.replication.PostgresSettings.Listeners;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Endpoint;
@@ -23,65 +23,67 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The listeners of one cluster, and what their routes are made from. Used by one thread at a time. */
+/** The TCP listeners of one cluster, and the state from which their routes are derived. Not thread-safe. */
 final class ClusterListeners {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterListeners.class);
 
-    private final Places places = new Places();
+    private final ConnectionCounter connectionCounter = new ConnectionCounter();
     private final Map<ListenerKind, TcpListener> listeners = new EnumMap<>(ListenerKind.class);
     private final Set<NodeId> withinLag = new HashSet<>();
-    private ClusterState.Members members;
-    private FollowedPrimary followed = FollowedPrimary.NONE;
+    private ClusterState.ClusterSnapshot clusterSnapshot;
+    private TrackedPrimary trackedPrimary = TrackedPrimary.NONE;
 
-    /** Makes a listener. */
-    interface Opening {
-        TcpListener open(ListenerId id, Places places, TcpRoute route, Listeners limits);
+    /** Creates a listener. */
+    interface ListenerFactory {
+        TcpListener create(ListenerId id, ConnectionCounter connectionCounter, TcpRoute route, Listeners limits);
     }
 
-    ClusterListeners(ClusterState.Members members) {
-        this.members = members;
+    ClusterListeners(ClusterState.ClusterSnapshot clusterSnapshot) {
+        this.clusterSnapshot = clusterSnapshot;
     }
 
-    /** Takes over what {@code newer} declares and knows. */
-    void update(ClusterState.Members newer, Opening opening) {
-        boolean primaryRead = !newer.primary().equals(members.primary());
-        members = newer;
-        if (primaryRead && followed.isAheadOf(newer.primary())) {
+    /** Applies a newer cluster snapshot. */
+    void update(ClusterState.ClusterSnapshot newer, ListenerFactory factory) {
+        boolean primaryChanged = !newer.primary().equals(clusterSnapshot.primary());
+        clusterSnapshot = newer;
+        if (primaryChanged && trackedPrimary.isAheadOf(newer.primary())) {
             log.warn(
-                    "cluster {}: not following order {}, which is older than {}; the store has gone back",
+                    "Cluster {}: ignoring the primary record with fencing token {}, which is older than {}; "
+                            + "the store has been rolled back",
                     newer.cluster().id(),
-                    newer.primary().map(primary -> primary.record().number()),
-                    followed.record().map(record -> record.number()));
+                    newer.primary()
+                            .map(requirePrimary -> requirePrimary.record().fencingToken()),
+                    trackedPrimary.record().map(record -> record.fencingToken()));
         }
-        followed = followed.next(newer.primary());
-        // One that comes back has to be asked anew: what it said before it went is old.
-        withinLag.retainAll(ReadOnlyRoute.toBeAsked(members, followed).stream()
+        trackedPrimary = trackedPrimary.next(newer.primary());
+        // A standby that returns must be probed again, because its previous result is stale.
+        withinLag.retainAll(ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
                 .map(Node::id)
                 .toList());
         Listeners declared = ListenerPlan.declared(newer);
         for (ListenerKind kind : ListenerKind.values()) {
-            TcpListener open = listeners.get(kind);
+            TcpListener existing = listeners.get(kind);
             if (kind.portIn(declared).isEmpty()) {
-                withdraw(kind, open);
-            } else if (open == null) {
+                close(kind, existing);
+            } else if (existing == null) {
                 ListenerId id = new ListenerId(newer.cluster().id(), kind);
-                listeners.put(kind, opening.open(id, places, route(kind), declared));
+                listeners.put(kind, factory.create(id, connectionCounter, route(kind), declared));
             } else {
-                open.update(route(kind), declared);
+                existing.update(route(kind), declared);
             }
         }
     }
 
-    private void withdraw(ListenerKind kind, @Nullable TcpListener open) {
-        if (open != null) {
-            open.withdraw();
+    private void close(ListenerKind kind, @Nullable TcpListener existing) {
+        if (existing != null) {
+            existing.close();
             listeners.remove(kind);
         }
     }
 
-    void withdraw() {
-        listeners.values().forEach(TcpListener::withdraw);
+    void close() {
+        listeners.values().forEach(TcpListener::close);
         listeners.clear();
     }
 
@@ -91,46 +93,46 @@ final class ClusterListeners {
 
     private TcpRoute route(ListenerKind kind) {
         return switch (kind) {
-            case READ_WRITE -> ReadWriteRoute.of(members, followed);
-            case READ_ONLY -> ReadOnlyRoute.of(members, followed, withinLag);
+            case READ_WRITE -> ReadWriteRoute.of(clusterSnapshot, trackedPrimary);
+            case READ_ONLY -> ReadOnlyRoute.of(clusterSnapshot, trackedPrimary, withinLag);
         };
     }
 
-    /** Asks the agents of the standbys, while there is a listener for them. */
-    void ask(LagProbe probe, Function<Question, Consumer<Boolean>> answers) {
+    /** Probes the replication lag of the standbys, if there is a read-only listener. */
+    void probeStandbys(LagProbe probe, Function<LagQuery, Consumer<Boolean>> callbacks) {
         if (!listeners.containsKey(ListenerKind.READ_ONLY)) {
             withinLag.clear();
             return;
         }
-        long maximumLag = ListenerPlan.declared(members).maximumLag();
-        for (Node node : ReadOnlyRoute.toBeAsked(members, followed)) {
+        long maximumLag = ListenerPlan.declared(clusterSnapshot).maximumLag();
+        for (Node node : ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary)) {
             node.failover().agent().ifPresent(agent -> {
-                Question question = new Question(node.id(), agent, maximumLag);
-                probe.ask(agent, maximumLag, answers.apply(question));
+                LagQuery query = new LagQuery(node.id(), agent, maximumLag);
+                probe.probe(agent, maximumLag, callbacks.apply(query));
             });
         }
     }
 
-    /** Asks the agent of the primary whether it takes clients, while there is a listener for them. */
-    void askPrimary() {
-        listener(ListenerKind.READ_WRITE).ifPresent(TcpListener::ask);
+    /** Probes whether the primary accepts clients, if there is a read-write listener. */
+    void probePrimary() {
+        listener(ListenerKind.READ_WRITE).ifPresent(TcpListener::probePrimary);
     }
 
-    /** What an agent was asked. */
-    record Question(NodeId node, Endpoint agent, long maximumLag) {}
+    /** The parameters of a lag probe. */
+    record LagQuery(NodeId node, Endpoint agent, long maximumLag) {}
 
-    /** Takes note of an answer, unless something else would be asked now. */
-    void answered(Question question, boolean within) {
+    /** Records the result of a lag probe, unless its parameters are out of date. */
+    void onLagResult(LagQuery query, boolean within) {
         TcpListener listener = listeners.get(ListenerKind.READ_ONLY);
-        boolean stillAsked =
-                question.maximumLag() == ListenerPlan.declared(members).maximumLag()
-                        && ReadOnlyRoute.toBeAsked(members, followed).stream()
-                                .anyMatch(node -> node.id().equals(question.node())
-                                        && node.failover().agent().equals(Optional.of(question.agent())));
-        if (listener == null || !stillAsked) {
+        boolean stillCurrent =
+                query.maximumLag() == ListenerPlan.declared(clusterSnapshot).maximumLag()
+                        && ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
+                                .anyMatch(node -> node.id().equals(query.node())
+                                        && node.failover().agent().equals(Optional.of(query.agent())));
+        if (listener == null || !stillCurrent) {
             return;
         }
-        boolean changed = within ? withinLag.add(question.node()) : withinLag.remove(question.node());
+        boolean changed = within ? withinLag.add(query.node()) : withinLag.remove(query.node());
         if (changed) {
             listener.update(route(ListenerKind.READ_ONLY), listener.limits());
         }

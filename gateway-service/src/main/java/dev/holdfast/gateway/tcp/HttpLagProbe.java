@@ -7,12 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.netty.http.client.HttpClient;
 
-/** Asks by the agents' role probe {@code /replica}, which needs no token. */
+/** Calls the {@code /replica} role probe of the agent, which requires no token. */
 final class HttpLagProbe implements LagProbe {
 
     private static final Logger log = LoggerFactory.getLogger(HttpLagProbe.class);
 
-    /** Shorter than the time from one question to the next, so that answers don't overtake each other. */
+    /** Shorter than the probe interval, so that responses cannot arrive out of order. */
     static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private static final int OK = 200;
@@ -24,13 +24,13 @@ final class HttpLagProbe implements LagProbe {
     }
 
     @Override
-    public void ask(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag) {
+    public void probe(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag) {
         var _ = http.get()
                 .uri("http://" + agent + "/replica?lag=" + maximumLag)
                 .response()
                 .timeout(TIMEOUT)
-                .subscribe(answer -> withinLag.accept(answer.status().code() == OK), e -> {
-                    log.debug("the agent at {} doesn't say whether its standby lags", agent, e);
+                .subscribe(response -> withinLag.accept(response.status().code() == OK), e -> {
+                    log.debug("Replication lag probe of the agent at {} failed", agent, e);
                     withinLag.accept(false);
                 });
     }

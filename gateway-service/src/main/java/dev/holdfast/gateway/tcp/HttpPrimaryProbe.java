@@ -7,16 +7,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.netty.http.client.HttpClient;
 
-/** Asks by the agents' role probe {@code /primary}, which needs no token. */
+/** Calls the {@code /primary} role probe of the agent, which requires no token. */
 final class HttpPrimaryProbe implements PrimaryProbe {
 
     private static final Logger log = LoggerFactory.getLogger(HttpPrimaryProbe.class);
 
-    private static final int YES = 200;
+    private static final int OK = 200;
 
-    private static final int NO = 503;
+    private static final int SERVICE_UNAVAILABLE = 503;
 
-    /** Leaves an agent time to say no before it is given up. */
+    /** Leaves the agent time to send a negative response before the request times out. */
     private static final Duration WAIT = HttpLagProbe.TIMEOUT.multipliedBy(4).dividedBy(5);
 
     private final HttpClient http;
@@ -26,31 +26,32 @@ final class HttpPrimaryProbe implements PrimaryProbe {
     }
 
     @Override
-    public void ask(Endpoint agent, Consumer<Answer> answers) {
-        ask(agent, "/primary", answers);
+    public void probe(Endpoint agent, Consumer<Result> callback) {
+        ask(agent, "/primary", callback);
     }
 
     @Override
-    public void await(Endpoint agent, Consumer<Answer> answers) {
-        ask(agent, "/primary?wait=" + WAIT.toMillis() + "ms", answers);
+    public void awaitReady(Endpoint agent, Consumer<Result> callback) {
+        ask(agent, "/primary?wait=" + WAIT.toMillis() + "ms", callback);
     }
 
-    private void ask(Endpoint agent, String question, Consumer<Answer> answers) {
+    private void ask(Endpoint agent, String path, Consumer<Result> callback) {
         var _ = http.get()
-                .uri("http://" + agent + question)
+                .uri("http://" + agent + path)
                 .response()
                 .timeout(HttpLagProbe.TIMEOUT)
-                .subscribe(response -> answers.accept(answer(response.status().code())), e -> {
-                    log.debug("the agent at {} doesn't say whether its primary takes clients", agent, e);
-                    answers.accept(Answer.SILENCE);
-                });
+                .subscribe(
+                        response -> callback.accept(toResult(response.status().code())), e -> {
+                            log.debug("Primary readiness probe of the agent at {} failed", agent, e);
+                            callback.accept(Result.UNKNOWN);
+                        });
     }
 
-    private static Answer answer(int status) {
+    private static Result toResult(int status) {
         return switch (status) {
-            case YES -> Answer.YES;
-            case NO -> Answer.NO;
-            default -> Answer.SILENCE;
+            case OK -> Result.READY;
+            case SERVICE_UNAVAILABLE -> Result.NOT_READY;
+            default -> Result.UNKNOWN;
         };
     }
 }

@@ -3,15 +3,15 @@ package dev.holdfast.gateway.tcp;
 import dev.holdfast.model.topology.Endpoint;
 import java.util.function.Consumer;
 
-/** Asks agents whether their standbys lag. */
+/** Queries an agent for the replication lag of its standby. */
 interface LagProbe {
 
     /**
-     * Asks once; returns at once.
+     * Sends one probe. Does not block.
      *
-     * @param maximumLag in bytes of the log
-     * @param withinLag gets whether the node is a standby that lags no further, within the probe's timeout; false when the
-     *     agent doesn't answer
+     * @param maximumLag in bytes of WAL
+     * @param withinLag called within the probe timeout with whether the node is a standby within the lag limit; false
+     *     if the agent does not respond
      */
-    void ask(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag);
+    void probe(Endpoint agent, long maximumLag, Consumer<Boolean> withinLag);
 }

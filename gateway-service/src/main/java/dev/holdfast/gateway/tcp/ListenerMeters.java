@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The meters of one listener; {@code docs/tcp-listeners.md} explains each. */
+/** The metrics of one listener. See {@code docs/guides/tcp-listeners.md}. */
 final class ListenerMeters {
 
     private final MeterRegistry registry;
@@ -34,17 +34,17 @@ final class ListenerMeters {
                 "listener",
                 listener.kind().tag());
         all.add(Gauge.builder("holdfast.gateway.tcp.held", held, AtomicInteger::get)
-                .description("Connections that are not joined to a node yet")
+                .description("Client connections waiting for a node")
                 .tags(tags)
                 .strongReference(true)
                 .register(registry));
         all.add(Gauge.builder("holdfast.gateway.tcp.open", open, AtomicInteger::get)
-                .description("Connections that are joined to a node")
+                .description("Client connections established to a node")
                 .tags(tags)
                 .strongReference(true)
                 .register(registry));
         wait = Timer.builder("holdfast.gateway.tcp.wait")
-                .description("From a client's connection to its being joined to a node")
+                .description("Time from accepting a client connection to establishing the node connection")
                 .tags(tags)
                 .register(registry);
         all.add(wait);
@@ -52,7 +52,7 @@ final class ListenerMeters {
             refused.put(
                     cause,
                     Counter.builder("holdfast.gateway.tcp.refused")
-                            .description("Connections closed before they were joined to a node")
+                            .description("Client connections closed before a node connection was established")
                             .tags(tags.and("cause", cause.tag()))
                             .register(registry));
         }
@@ -60,7 +60,7 @@ final class ListenerMeters {
             closed.put(
                     cause,
                     Counter.builder("holdfast.gateway.tcp.closed")
-                            .description("Connections closed after they had been joined to a node")
+                            .description("Client connections closed after a node connection was established")
                             .tags(tags.and("cause", cause.tag()))
                             .register(registry));
         }
@@ -68,33 +68,33 @@ final class ListenerMeters {
         all.addAll(closed.values());
     }
 
-    void holds() {
+    void recordHeld() {
         held.incrementAndGet();
     }
 
-    void joined(long waitedNanos) {
+    void recordEstablished(long waitedNanos) {
         held.decrementAndGet();
         open.incrementAndGet();
         wait.record(waitedNanos, TimeUnit.NANOSECONDS);
     }
 
-    /** A connection that was never held. */
-    void refusedAtOnce(RefuseCause cause) {
+    /** Records a connection that was refused without being held. */
+    void recordRefusedOnAccept(RefuseCause cause) {
         count(refused.get(cause));
     }
 
-    void refused(RefuseCause cause) {
+    void recordRefused(RefuseCause cause) {
         held.decrementAndGet();
         count(refused.get(cause));
     }
 
-    void closed(CloseCause cause) {
+    void recordClosed(CloseCause cause) {
         open.decrementAndGet();
         count(closed.get(cause));
     }
 
-    /** The listener is gone, and its meters with it. */
-    void forget() {
+    /** Removes the meters of a closed listener. */
+    void remove() {
         all.forEach(registry::remove);
     }
 

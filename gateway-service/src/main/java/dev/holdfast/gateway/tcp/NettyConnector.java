@@ -24,8 +24,8 @@ final class NettyConnector implements NodeConnector {
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, Leg.UNWRITTEN)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, Leg.READS);
+                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, RelayHandler.WRITE_WATER_MARK)
+                .option(ChannelOption.RECVBUF_ALLOCATOR, RelayHandler.READ_ALLOCATOR);
     }
 
     @Override

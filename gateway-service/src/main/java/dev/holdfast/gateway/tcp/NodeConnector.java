@@ -10,10 +10,10 @@ import java.time.Duration;
 interface NodeConnector {
 
     /**
-     * Begins to connect. The channel doesn't read until it is told to, and half-closes.
+     * Starts connecting. The channel has auto-read disabled and allows half-closure.
      *
-     * @param loop on which the channel works and the future completes
-     * @param handler put into the channel's pipeline
+     * @param loop the event loop of the channel and the future
+     * @param handler added to the pipeline of the channel
      */
     ChannelFuture connect(EventLoop loop, Endpoint address, Duration timeout, ChannelHandler handler);
 }

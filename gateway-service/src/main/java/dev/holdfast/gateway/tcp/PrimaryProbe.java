@@ -3,23 +3,26 @@ package dev.holdfast.gateway.tcp;
 import dev.holdfast.model.topology.Endpoint;
 import java.util.function.Consumer;
 
-/** Asks agents whether their primaries take clients. */
+/** Queries an agent for whether its primary accepts clients. */
 interface PrimaryProbe {
 
-    enum Answer {
-        YES,
-        NO,
-        /** The agent says nothing to the purpose, or isn't there; a server goes on without it. */
-        SILENCE
+    enum Result {
+        READY,
+        NOT_READY,
+        /** The agent is unreachable or sent an unexpected response. The server can keep running without its agent. */
+        UNKNOWN
     }
 
     /**
-     * Asks once; returns at once.
+     * Sends one probe. Does not block.
      *
-     * @param answers gets the one answer, within the probe's timeout
+     * @param callback called exactly once, within the probe timeout
      */
-    void ask(Endpoint agent, Consumer<Answer> answers);
+    void probe(Endpoint agent, Consumer<Result> callback);
 
-    /** The same, for who waits for a yes: anything else may be answered only when the probe's timeout is near. */
-    void await(Endpoint agent, Consumer<Answer> answers);
+    /**
+     * Sends one long-polling probe. A result other than {@code READY} may be delayed until shortly before the probe
+     * timeout.
+     */
+    void awaitReady(Endpoint agent, Consumer<Result> callback);
 }

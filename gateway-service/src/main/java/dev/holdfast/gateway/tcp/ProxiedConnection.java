@@ -13,19 +13,19 @@ import java.net.SocketAddress;
 import java.util.Optional;
 
 /**
- * A client's own connection, wherever it ends.
+ * The addresses of the original client connection.
  *
- * @param source where the client is
- * @param destination what it has connected to; of the same family of addresses
+ * @param source the client address
+ * @param destination the address that the client connected to, in the same address family
  */
 record ProxiedConnection(InetSocketAddress source, InetSocketAddress destination) {
 
-    /** What a header tells; empty when it tells of no client, as one of a load balancer that checks whether it can connect. */
-    static Optional<ProxiedConnection> told(HAProxyMessage header) {
-        boolean ofClient = header.command() == HAProxyCommand.PROXY
+    /** Returns the addresses from a PROXY header, or empty if it has no client, as for a load balancer health check. */
+    static Optional<ProxiedConnection> fromHeader(HAProxyMessage header) {
+        boolean hasClient = header.command() == HAProxyCommand.PROXY
                 && (header.proxiedProtocol() == HAProxyProxiedProtocol.TCP4
                         || header.proxiedProtocol() == HAProxyProxiedProtocol.TCP6);
-        if (!ofClient) {
+        if (!hasClient) {
             return Optional.empty();
         }
         return Optional.of(new ProxiedConnection(
@@ -33,7 +33,7 @@ record ProxiedConnection(InetSocketAddress source, InetSocketAddress destination
                 new InetSocketAddress(InetAddress.ofLiteral(header.destinationAddress()), header.destinationPort())));
     }
 
-    /** The connection that ends here; empty when it is gone already. */
+    /** Returns the addresses of a direct connection, or empty if it is already closed. */
     static Optional<ProxiedConnection> of(Channel channel) {
         SocketAddress source = channel.remoteAddress();
         SocketAddress destination = channel.localAddress();
@@ -42,7 +42,7 @@ record ProxiedConnection(InetSocketAddress source, InetSocketAddress destination
                 : Optional.empty();
     }
 
-    /** The header that tells a node of it. */
+    /** Builds the PROXY header that is sent to a node. */
     HAProxyMessage header(ProxyProtocol version) {
         return new HAProxyMessage(
                 switch (version) {
@@ -51,14 +51,14 @@ record ProxiedConnection(InetSocketAddress source, InetSocketAddress destination
                 },
                 HAProxyCommand.PROXY,
                 source.getAddress() instanceof Inet4Address ? HAProxyProxiedProtocol.TCP4 : HAProxyProxiedProtocol.TCP6,
-                written(source.getAddress()),
-                written(destination.getAddress()),
+                format(source.getAddress()),
+                format(destination.getAddress()),
                 source.getPort(),
                 destination.getPort());
     }
 
-    /** Without a zone, which means something on this machine only. */
-    private static String written(InetAddress address) {
+    /** Omits the IPv6 zone ID, which is only meaningful on this host. */
+    private static String format(InetAddress address) {
         String text = address.getHostAddress();
         int zone = text.indexOf('%');
         return zone < 0 ? text : text.substring(0, zone);

@@ -16,35 +16,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the header of the PROXY protocol, version 1 or 2, that a load balancer puts before everything else, tells the session
- * of it, and goes. Until then nobody else reads.
+ * Reads the PROXY protocol header (version 1 or 2) from a load balancer, passes it to the session, and removes itself.
+ * No other handler reads until then.
  */
 final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
 
     private static final Logger log = LoggerFactory.getLogger(ProxyHeaderReader.class);
 
-    private final Session session;
+    private final TcpSession session;
     private final Duration timeout;
-    private boolean isRead;
-    private Optional<ProxiedConnection> told = Optional.empty();
-    private @Nullable Future<?> waitEnd;
+    private boolean headerReceived;
+    private Optional<ProxiedConnection> proxied = Optional.empty();
+    private @Nullable Future<?> timeoutTask;
 
-    private ProxyHeaderReader(Session session, Duration timeout) {
+    private ProxyHeaderReader(TcpSession session, Duration timeout) {
         this.session = session;
         this.timeout = timeout;
     }
 
-    /** Puts what reads the header before everything that comes to the pipeline later. */
-    static void addTo(ChannelPipeline pipeline, Session session, Duration timeout) {
+    /** Adds the header handlers ahead of any handlers that are added later. */
+    static void addTo(ChannelPipeline pipeline, TcpSession session, Duration timeout) {
         pipeline.addLast(new HAProxyMessageDecoder(), new ProxyHeaderReader(session, timeout));
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        // The session counts before it is waited for.
+        // The session is counted before the wait for the header starts.
         context.fireChannelActive();
         if (!session.isClosed()) {
-            waitEnd = context.executor().schedule(session::headerMissing, timeout.toMillis(), TimeUnit.MILLISECONDS);
+            timeoutTask = context.executor()
+                    .schedule(session::onProxyHeaderMissing, timeout.toMillis(), TimeUnit.MILLISECONDS);
             context.channel().config().setAutoRead(true);
         }
     }
@@ -54,10 +55,10 @@ final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         try {
             if (data instanceof HAProxyMessage header) {
                 context.channel().config().setAutoRead(false);
-                told = ProxiedConnection.told(header);
-                isRead = true;
-            } else if (isRead) {
-                session.client().precede(((ByteBuf) data).retain());
+                proxied = ProxiedConnection.fromHeader(header);
+                headerReceived = true;
+            } else if (headerReceived) {
+                session.client().addPendingData(((ByteBuf) data).retain());
             }
         } finally {
             ReferenceCountUtil.release(data);
@@ -66,22 +67,22 @@ final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        if (isRead) {
+        if (headerReceived) {
             context.pipeline().remove(this);
-            session.headerRead(told);
+            session.onProxyHeader(proxied);
         }
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        if (waitEnd != null) {
-            waitEnd.cancel(false);
+        if (timeoutTask != null) {
+            timeoutTask.cancel(false);
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        log.debug("{} sends no PROXY header", context.channel().remoteAddress(), cause);
-        session.headerMissing();
+        log.debug("No valid PROXY header received from {}", context.channel().remoteAddress(), cause);
+        session.onProxyHeaderMissing();
     }
 }

@@ -1,17 +1,17 @@
 package dev.holdfast.gateway.tcp;
 
-/** Why a connection was closed without having been joined to a node. */
+/** The reason why a client connection was closed before a node connection was established. */
 enum RefuseCause {
-    /** The cluster has as many connections as it may have. */
+    /** The cluster has reached its connection limit. */
     LIMIT("limit"),
-    /** No node was there for it in time. */
+    /** No node became available within the hold timeout. */
     HOLD_TIMEOUT("hold-timeout"),
-    /** The client ended it while it waited. */
-    LEFT("left"),
-    /** A load balancer that is trusted has not said for whom it connects. */
+    /** The client disconnected while it was waiting. */
+    CLIENT_CLOSED("client-closed"),
+    /** A trusted load balancer did not send a PROXY header. */
     NO_PROXY_HEADER("no-proxy-header"),
-    /** Its listener or its cluster is gone, or the gateway stops. */
-    WITHDRAWN("withdrawn");
+    /** The listener or cluster was removed, or the gateway is shutting down. */
+    LISTENER_CLOSED("listener-closed");
 
     private final String tag;
 

@@ -15,9 +15,9 @@ import java.util.concurrent.ThreadFactory;
 import reactor.netty.resources.LoopResources;
 
 /**
- * The threads that relay connections, and the channels that fit them: epoll where there is one, as for HTTP.
+ * The event loops that relay connections, and the matching channel types. Uses epoll if available, as for HTTP.
  *
- * @param group whoever asks for the threads has to shut it down
+ * @param group must be shut down by the caller
  */
 record RelayThreads(
         EventLoopGroup group, Class<? extends ServerSocketChannel> server, Class<? extends SocketChannel> client) {
@@ -27,7 +27,7 @@ record RelayThreads(
         int count = LoopResources.DEFAULT_IO_WORKER_COUNT;
         return LoopResources.DEFAULT_NATIVE && Epoll.isAvailable()
                 ? new RelayThreads(
-                        new MultiThreadIoEventLoopGroup(count, threads, StayingEpoll.newFactory()),
+                        new MultiThreadIoEventLoopGroup(count, threads, HalfCloseSafeEpoll.newFactory()),
                         EpollServerSocketChannel.class,
                         EpollSocketChannel.class)
                 : new RelayThreads(

@@ -22,66 +22,71 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One listener of a cluster: its route, and the sessions that came in by its port, wherever that is. Safe for use by many
- * threads.
+ * One listener of a cluster: its route and its sessions, independent of the port number. Thread-safe.
  *
- * <p>While the nodes refuse connections, one session tries again on behalf of all that are held: a thousand that try by
- * themselves would keep a primary that starts, and the gateway, busy with nothing else. While it is in doubt whether the
- * primary takes clients, its agent is asked before that.
+ * <p>While the nodes refuse connections, one session retries on behalf of all held sessions. Independent retries by
+ * thousands of sessions would overload the gateway and a primary that is starting. If it is uncertain whether the
+ * primary accepts clients, its agent is probed first.
  */
 final class TcpListener {
 
     private static final Logger log = LoggerFactory.getLogger(TcpListener.class);
 
-    /** From a refusal to the next try: short beside any failover, and ten tries a second harm nobody. */
-    static final Duration RETRY = Duration.ofMillis(100);
-
-    /** From one question whether a promoted node takes clients to the next: they all wait for that. */
-    private static final Duration PROMOTION_LOOKS = Duration.ofMillis(20);
+    /** Short compared to any failover, and ten attempts per second cause negligible load. */
+    static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
     /**
-     * What the listener works with.
+     * The delay between readiness probes of a node that is being promoted. It is short because all clients are waiting.
+     */
+    private static final Duration PROMOTION_POLL_INTERVAL = Duration.ofMillis(20);
+
+    /**
+     * Dependencies of a listener.
      *
-     * @param refusedBy told of each node that could not be connected to
-     * @param connections told of each connection to a node
-     * @param primaries whom to ask whether the primary takes clients
-     * @param timer for questions that are repeated
+     * @param onConnectFailure called for each node that could not be connected to
+     * @param counter counts the connections to each node
+     * @param primaryProbe probes whether the primary accepts clients
+     * @param timer schedules repeated probes
      * @param clock monotonic, in nanoseconds
      */
-    record Surroundings(
+    record ListenerContext(
             NodeConnector connector,
-            Consumer<NodeId> refusedBy,
-            NodeConnections connections,
-            PrimaryProbe primaries,
+            Consumer<NodeId> onConnectFailure,
+            NodeConnectionCounter counter,
+            PrimaryProbe primaryProbe,
             ScheduledExecutorService timer,
             LongSupplier clock) {}
 
     private final ListenerId id;
-    private final Places places;
-    private final Surroundings surroundings;
+    private final ConnectionCounter connectionCounter;
+    private final ListenerContext context;
     private final ListenerMeters meters;
-    private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
-    private final Map<TcpTarget, Integer> leading = new ConcurrentHashMap<>();
+    private final Set<TcpSession> sessions = ConcurrentHashMap.newKeySet();
+    private final Map<TcpTarget, Integer> connectionsByTarget = new ConcurrentHashMap<>();
     private final AtomicInteger turn = new AtomicInteger();
-    private final AtomicBoolean refused = new AtomicBoolean();
-    private final Doubt doubt = new Doubt();
-    private final AtomicBoolean asking = new AtomicBoolean();
+    private final AtomicBoolean backingOff = new AtomicBoolean();
+    private final PrimaryReadinessGate readinessGate = new PrimaryReadinessGate();
+    private final AtomicBoolean probeInFlight = new AtomicBoolean();
     private volatile TcpRoute route;
-    private Optional<TcpRoute> taken = Optional.empty();
+    private Optional<TcpRoute> confirmedPromotion = Optional.empty();
     private volatile Listeners limits;
-    private volatile boolean withdrawn;
+    private volatile boolean closed;
 
-    /** @param places shared by the listeners of the cluster */
+    /**
+     * Creates a listener.
+     *
+     * @param connectionCounter shared by all listeners of the cluster
+     */
     TcpListener(
             ListenerId id,
-            Places places,
-            Surroundings surroundings,
+            ConnectionCounter connectionCounter,
+            ListenerContext context,
             ListenerMeters meters,
             TcpRoute route,
             Listeners limits) {
         this.id = id;
-        this.places = places;
-        this.surroundings = surroundings;
+        this.connectionCounter = connectionCounter;
+        this.context = context;
         this.meters = meters;
         this.route = route;
         this.limits = limits;
@@ -92,127 +97,137 @@ final class TcpListener {
         return id;
     }
 
-    /** Puts a newer route and newer limits in force for new and established connections. */
+    /** Applies a new route and new limits to both new and established connections. */
     void update(TcpRoute newer, Listeners newerLimits) {
         boolean isSameRoute;
         synchronized (this) {
-            TcpRoute next =
-                    taken.filter(newer::equals).flatMap(TcpRoute::onceTaken).orElse(newer);
+            TcpRoute next = confirmedPromotion
+                    .filter(newer::equals)
+                    .flatMap(TcpRoute::afterPromotion)
+                    .orElse(newer);
             isSameRoute = next.equals(route);
             if (isSameRoute && newerLimits.equals(limits)) {
                 return;
             }
             limits = newerLimits;
-            putInForce(next);
+            applyRoute(next);
         }
         if (!isSameRoute) {
             awaitPromotion(newer);
         }
     }
 
-    private void putInForce(TcpRoute next) {
+    private void applyRoute(TcpRoute next) {
         Optional<Endpoint> agent = route.agent();
         boolean routeChanged = !next.equals(route);
         route = next;
         if (routeChanged) {
             logSuperseded(next);
-            refused.set(false);
+            backingOff.set(false);
             if (!agent.equals(next.agent())) {
-                doubt.forget();
+                readinessGate.reset();
             }
         }
-        // In this order: a session that has read the older route is among those that are told.
-        sessions.forEach(Session::wake);
+        // Set the route first, so that every session that has read the old route is notified.
+        sessions.forEach(TcpSession::onListenerChanged);
     }
 
-    /** The agent of a node that is being promoted knows before the store that it takes clients. */
+    /**
+     * Polls the agent of a node that is being promoted, because it knows before the store that the node accepts
+     * clients.
+     */
     private void awaitPromotion(TcpRoute promoting) {
-        Optional<Endpoint> agent = promoting.onceTaken().flatMap(TcpRoute::agent);
-        if (agent.isEmpty() || withdrawn || !promoting.equals(route)) {
+        Optional<Endpoint> agent = promoting.afterPromotion().flatMap(TcpRoute::agent);
+        if (agent.isEmpty() || closed || !promoting.equals(route)) {
             return;
         }
-        surroundings.primaries().await(agent.get(), answer -> {
-            if (answer == PrimaryProbe.Answer.YES) {
-                take(promoting);
+        context.primaryProbe().awaitReady(agent.get(), result -> {
+            if (result == PrimaryProbe.Result.READY) {
+                confirmPromotion(promoting);
             } else {
-                var _ = surroundings
-                        .timer()
-                        .schedule(() -> awaitPromotion(promoting), PROMOTION_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+                var _ = context.timer()
+                        .schedule(
+                                () -> awaitPromotion(promoting),
+                                PROMOTION_POLL_INTERVAL.toMillis(),
+                                TimeUnit.MILLISECONDS);
             }
         });
     }
 
-    /** Leads clients there, also when the store is read again before it knows; unless it has led elsewhere since. */
-    private synchronized void take(TcpRoute promoted) {
+    /**
+     * Routes to the promoted node, even if the store still reports the promotion as in progress. Does nothing if the
+     * route has changed.
+     */
+    private synchronized void confirmPromotion(TcpRoute promoted) {
         if (promoted.equals(route)) {
-            taken = Optional.of(promoted);
-            promoted.onceTaken().ifPresent(this::putInForce);
+            confirmedPromotion = Optional.of(promoted);
+            promoted.afterPromotion().ifPresent(this::applyRoute);
         }
     }
 
     private void logSuperseded(TcpRoute newer) {
         long superseded = sessions.stream()
-                .map(Session::joinedTo)
+                .map(TcpSession::connectedTarget)
                 .flatMap(Optional::stream)
-                .filter(target -> !newer.keeps(target))
+                .filter(target -> !newer.allowsExisting(target))
                 .count();
         if (superseded > 0) {
-            log.info("the {} closes {} connections: {}", id, superseded, newer.explanation());
+            log.info("The {} is closing {} connections: {}", id, superseded, newer.explanation());
         }
     }
 
-    /** Closes every session, and each one that still comes. */
-    void withdraw() {
-        withdrawn = true;
-        sessions.forEach(Session::wake);
-        meters.forget();
+    /** Closes all current sessions, and any that are accepted later. */
+    void close() {
+        closed = true;
+        sessions.forEach(TcpSession::onListenerChanged);
+        meters.remove();
     }
 
-    /** Why a session ends whose node the route doesn't keep. */
+    /** Returns the close cause for a session whose node the route no longer allows. */
     CloseCause supersededCause() {
         return switch (id.kind()) {
             case READ_WRITE -> CloseCause.EPOCH;
-            case READ_ONLY -> CloseCause.UNFIT;
+            case READ_ONLY -> CloseCause.INELIGIBLE;
         };
     }
 
-    // What sessions ask and say, each on its own thread.
+    // Methods that sessions call, each on its own event loop.
 
-    /** Counts the session in; false when the cluster has as many connections as it may have. */
-    boolean enter(Session session) {
-        if (!places.take(limits.maxConnections())) {
-            meters.refusedAtOnce(RefuseCause.LIMIT);
+    /** Registers the session. Returns false if the cluster has reached its connection limit. */
+    boolean tryRegister(TcpSession session) {
+        if (!connectionCounter.tryAcquire(limits.maxConnections())) {
+            meters.recordRefusedOnAccept(RefuseCause.LIMIT);
             return false;
         }
-        meters.holds();
+        meters.recordHeld();
         sessions.add(session);
         return true;
     }
 
-    void refused(Session session, RefuseCause cause) {
-        leave(session);
-        meters.refused(cause);
+    void onRefused(TcpSession session, RefuseCause cause) {
+        unregister(session);
+        meters.recordRefused(cause);
     }
 
-    void joined(long waitedNanos) {
-        meters.joined(waitedNanos);
-        if (refused.compareAndSet(true, false)) {
-            wakeHeld();
+    void onEstablished(long waitedNanos) {
+        meters.recordEstablished(waitedNanos);
+        if (backingOff.compareAndSet(true, false)) {
+            notifyHeldSessions();
         }
     }
 
-    void closed(Session session, CloseCause cause) {
-        leave(session);
-        meters.closed(cause);
+    void onClosed(TcpSession session, CloseCause cause) {
+        unregister(session);
+        meters.recordClosed(cause);
     }
 
-    private void leave(Session session) {
+    private void unregister(TcpSession session) {
         sessions.remove(session);
-        places.leave();
+        connectionCounter.release();
     }
 
-    boolean isWithdrawn() {
-        return withdrawn;
+    boolean isClosed() {
+        return closed;
     }
 
     TcpRoute route() {
@@ -224,136 +239,133 @@ final class TcpListener {
     }
 
     NodeConnector connector() {
-        return surroundings.connector();
+        return context.connector();
     }
 
     long now() {
-        return surroundings.clock().getAsLong();
+        return context.clock().getAsLong();
     }
 
     /**
-     * The node to connect to, which counts as connected to until {@link #leftFrom}. It is counted while the route that chose it
-     * is in force: once another one is, no node that it doesn't choose gets another connection.
+     * Selects a node, and counts a connection to it until {@link #releaseTarget} is called. The count is taken while the
+     * selecting route is still current, so that a node gets no new connection once a route excludes it.
      */
     Optional<TcpTarget> choose(Set<TcpTarget> tried) {
         while (true) {
             TcpRoute before = route;
             Optional<TcpTarget> choice =
-                    before.choose(tried, target -> leading.getOrDefault(target, 0), turn.getAndIncrement());
-            choice.ifPresent(this::leadsTo);
+                    before.choose(tried, target -> connectionsByTarget.getOrDefault(target, 0), turn.getAndIncrement());
+            choice.ifPresent(this::acquireTarget);
             if (before.equals(route)) {
                 return choice;
             }
-            choice.ifPresent(this::leftFrom);
+            choice.ifPresent(this::releaseTarget);
         }
     }
 
-    private void leadsTo(TcpTarget target) {
-        leading.merge(target, 1, Integer::sum);
-        surroundings.connections().begins(target.node());
+    private void acquireTarget(TcpTarget target) {
+        connectionsByTarget.merge(target, 1, Integer::sum);
+        context.counter().increment(target.node());
     }
 
-    void leftFrom(TcpTarget target) {
-        surroundings.connections().ends(target.node());
-        leading.computeIfPresent(target, (same, count) -> count == 1 ? null : count - 1);
+    void releaseTarget(TcpTarget target) {
+        context.counter().decrement(target.node());
+        connectionsByTarget.computeIfPresent(target, (key, count) -> count == 1 ? null : count - 1);
     }
 
-    void connectFailed(TcpTarget target, Throwable failure) {
-        log.debug("the {} can't connect to {}", id, target, failure);
-        surroundings.refusedBy().accept(target.node());
-        if (isAnsweredFor(target)) {
-            doubt.raise(now());
+    void onConnectFailed(TcpTarget target, Throwable failure) {
+        log.debug("The {} cannot connect to {}", id, target, failure);
+        context.onConnectFailure().accept(target.node());
+        if (hasAgentFor(target)) {
+            readinessGate.close(now());
         }
     }
 
-    /** The node has ended a connection before its client did. */
-    void endedBy(TcpTarget target, long clientSpokeAt) {
-        if (isAnsweredFor(target)) {
-            doubt.ended(now(), clientSpokeAt);
+    /** Called when the node has closed a connection before the client did. */
+    void onClosedByNode(TcpTarget target, long lastClientDataAt) {
+        if (hasAgentFor(target)) {
+            readinessGate.onNodeDisconnect(now(), lastClientDataAt);
         }
     }
 
-    /** Whether there is an agent to ask about the node. */
-    private boolean isAnsweredFor(TcpTarget target) {
+    /** Returns whether the route has an agent that can be probed for this node. */
+    private boolean hasAgentFor(TcpTarget target) {
         TcpRoute now = route;
-        return now.agent().isPresent() && now.keeps(target);
+        return now.agent().isPresent() && now.allowsExisting(target);
     }
 
     /**
-     * Asks the agent of the one node that this leads to whether it takes clients; new ones are held while it says no. That a
-     * node which is only being promoted says so puts nothing in doubt.
+     * Probes whether the primary accepts clients. New connections are held while it does not. A node that is still
+     * being promoted is not probed, because a negative result is expected.
      */
-    void ask() {
-        TcpRoute asked = route;
-        if (asked.onceTaken().isPresent()) {
+    void probePrimary() {
+        TcpRoute probed = route;
+        if (probed.afterPromotion().isPresent()) {
             return;
         }
-        asked.agent().filter(agent -> asking.compareAndSet(false, true)).ifPresent(agent -> {
-            long askedAt = now();
-            surroundings.primaries().ask(agent, answer -> {
-                asking.set(false);
-                if (asked.agent().equals(route.agent())) {
-                    doubt.answered(askedAt, answer != PrimaryProbe.Answer.NO);
+        probed.agent().filter(agent -> probeInFlight.compareAndSet(false, true)).ifPresent(agent -> {
+            long probedAt = now();
+            context.primaryProbe().probe(agent, result -> {
+                probeInFlight.set(false);
+                if (probed.agent().equals(route.agent())) {
+                    readinessGate.onProbeResult(probedAt, result != PrimaryProbe.Result.NOT_READY);
                 }
-                if (isRefused() && !isInDoubt()) {
-                    scout();
+                if (isBackingOff() && !isReadinessUnconfirmed()) {
+                    retryWithOneSession();
                 }
             });
         });
     }
 
-    /** Whether new connections have to wait until the agent has been asked. */
-    boolean isInDoubt() {
-        return doubt.isRaised();
+    /** Returns whether new connections must wait for a readiness probe. */
+    boolean isReadinessUnconfirmed() {
+        return readinessGate.isClosed();
     }
 
-    // While the nodes refuse connections.
+    // Backoff while the nodes refuse connections.
 
-    boolean isRefused() {
-        return refused.get();
+    boolean isBackingOff() {
+        return backingOff.get();
     }
 
-    /**
-     * Every node there is has refused a session, or may not take clients: it now waits with all others for one that tries
-     * again.
-     */
-    void refused(EventLoop loop) {
-        if (refused.compareAndSet(false, true)) {
-            tryAgainLater(loop);
+    /** Starts the shared retry, because every node has refused a session or may not accept clients. */
+    void onRefused(EventLoop loop) {
+        if (backingOff.compareAndSet(false, true)) {
+            scheduleRetry(loop);
         }
     }
 
-    private void tryAgainLater(EventLoop loop) {
-        var _ = loop.schedule(() -> tryAgain(loop), RETRY.toMillis(), TimeUnit.MILLISECONDS);
+    private void scheduleRetry(EventLoop loop) {
+        var _ = loop.schedule(() -> retry(loop), RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void tryAgain(EventLoop loop) {
-        if (!refused.get()) {
+    private void retry(EventLoop loop) {
+        if (!backingOff.get()) {
             return;
         }
-        boolean underWay = sessions.stream().anyMatch(Session::isConnecting);
-        if (!underWay) {
-            if (sessions.stream().noneMatch(Session::isHeld)) {
-                refused.set(false);
-                // One may have begun to wait since.
-                wakeHeld();
+        boolean connecting = sessions.stream().anyMatch(TcpSession::isConnecting);
+        if (!connecting) {
+            if (sessions.stream().noneMatch(TcpSession::isHeld)) {
+                backingOff.set(false);
+                // A session may have started waiting in the meantime.
+                notifyHeldSessions();
                 return;
             }
-            if (isInDoubt()) {
-                ask();
+            if (isReadinessUnconfirmed()) {
+                probePrimary();
             } else {
-                scout();
+                retryWithOneSession();
             }
         }
-        tryAgainLater(loop);
+        scheduleRetry(loop);
     }
 
-    /** Has one of those that are held find out whether a node takes connections again. */
-    private void scout() {
-        sessions.stream().filter(Session::isHeld).findAny().ifPresent(Session::scout);
+    /** Lets one held session test whether a node accepts connections again. */
+    private void retryWithOneSession() {
+        sessions.stream().filter(TcpSession::isHeld).findAny().ifPresent(TcpSession::attemptConnect);
     }
 
-    private void wakeHeld() {
-        sessions.stream().filter(Session::isHeld).forEach(Session::wake);
+    private void notifyHeldSessions() {
+        sessions.stream().filter(TcpSession::isHeld).forEach(TcpSession::onListenerChanged);
     }
 }

@@ -12,11 +12,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * What holds for all TCP listeners of this gateway; the rest is declared with each cluster.
+ * Settings for all TCP listeners of this gateway. Other settings are declared per cluster.
  *
- * @param address on which they listen; empty for all addresses of the machine. Default: {@code server.address}, as the data
- *     port
- * @param proxyProtocol what load balancers in front of the listeners say of their clients
+ * @param address the bind address; empty for all addresses. Defaults to {@code server.address}, like the data port
+ * @param proxyProtocol settings for inbound PROXY protocol headers
  */
 @ConfigurationProperties("holdfast.gateway.tcp")
 @Validated
@@ -25,10 +24,11 @@ public record TcpSettings(
         @DefaultValue @Valid ProxyProtocol proxyProtocol) {
 
     /**
-     * The PROXY protocol, as listeners take it.
+     * Settings for inbound PROXY protocol headers.
      *
-     * @param trusted addresses and ranges of load balancers, each of whose connections begins with a header; nobody else's does
-     * @param timeout until the header has come
+     * @param trusted addresses and CIDR ranges of load balancers. Their connections must start with a header, and no
+     *     header is read from other sources
+     * @param timeout how long to wait for the header
      */
     public record ProxyProtocol(
             @DefaultValue List<String> trusted,
@@ -38,7 +38,7 @@ public record TcpSettings(
 
         public ProxyProtocol {
             trusted = List.copyOf(trusted);
-            // A range that can't be read stops the start.
+            // Fail at startup if a range is invalid.
             var _ = addresses(trusted);
         }
 
@@ -46,8 +46,8 @@ public record TcpSettings(
             return addresses(trusted);
         }
 
-        private static TrustedAddresses addresses(List<String> written) {
-            return new TrustedAddresses("holdfast.gateway.tcp.proxy-protocol.trusted", written);
+        private static TrustedAddresses addresses(List<String> ranges) {
+            return new TrustedAddresses("holdfast.gateway.tcp.proxy-protocol.trusted", ranges);
         }
     }
 }

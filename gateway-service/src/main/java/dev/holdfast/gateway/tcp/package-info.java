@@ -1,4 +1,4 @@
-/** The TCP listeners of PostgreSQL clusters: client connections are joined to nodes byte for byte. */
+/** TCP listeners for PostgreSQL clusters, which relay client connections to nodes without modification. */
 @NullMarked
 package dev.holdfast.gateway.tcp;
 

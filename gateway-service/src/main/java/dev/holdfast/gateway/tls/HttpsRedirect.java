@@ -11,26 +11,30 @@ import reactor.netty.http.server.HttpServer;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
-/** A plain port that answers every request with the same URL in https, on its default port. Runs as long as its context. */
+/** Serves a plain HTTP port that redirects every request to the same URL with HTTPS on the default port. */
 public final class HttpsRedirect implements SmartLifecycle {
 
-    /** For the port to open or close, which takes no time. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** The timeout for opening or closing the port, which is normally immediate. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** The method and body stay as they were, unlike after a 301. */
+    /** Unlike 301, this status preserves the method and body. */
     private static final int PERMANENT_REDIRECT = 308;
 
     private final HttpServer server;
     private volatile @Nullable DisposableServer running;
 
-    /** @param server with its address and port, and with the limits that hold for the data port */
+    /**
+     * Creates the redirect server.
+     *
+     * @param server configured with the address, the port, and the limits of the data port
+     */
     public HttpsRedirect(HttpServer server) {
         this.server = server;
     }
 
     @Override
     public void start() {
-        running = server.handle(HttpsRedirect::redirect).bindNow(PATIENCE);
+        running = server.handle(HttpsRedirect::redirect).bindNow(TIMEOUT);
     }
 
     private static Publisher<Void> redirect(HttpServerRequest request, HttpServerResponse response) {
@@ -43,16 +47,16 @@ public final class HttpsRedirect implements SmartLifecycle {
                 .send();
     }
 
-    /** The port in use, which is a free one where 0 was asked for. */
+    /** Returns the bound port, which is an ephemeral port if 0 was configured. */
     public int port() {
-        return Objects.requireNonNull(running, "the port isn't open").port();
+        return Objects.requireNonNull(running, "the redirect port is not open").port();
     }
 
     @Override
     public void stop() {
         DisposableServer open = running;
         if (open != null) {
-            open.disposeNow(PATIENCE);
+            open.disposeNow(TIMEOUT);
             running = null;
         }
     }

@@ -7,12 +7,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.web.server.Ssl;
 
 /**
- * Whether the data port speaks TLS, and with which certificates. They are Spring's SSL bundles, and named as in
- * {@code server.ssl}.
+ * TLS settings of the data port. Certificates are Spring SSL bundles, referenced as in {@code server.ssl}.
  *
- * @param bundle whose certificate clients get that ask for no name of the list below; empty for a port without TLS
- * @param serverNameBundles certificates for single host names
- * @param redirectPort where plain HTTP is answered with the https URL, 0 for any free port; null for none
+ * @param bundle the default certificate, used if no server name matches; empty disables TLS
+ * @param serverNameBundles certificates for specific host names (SNI)
+ * @param redirectPort the port that redirects plain HTTP to HTTPS; 0 selects a free port, and null disables the
+ *     redirect
  */
 @ConfigurationProperties("holdfast.gateway.tls")
 public record TlsSettings(
@@ -21,8 +21,10 @@ public record TlsSettings(
         @Nullable Integer redirectPort) {
 
     /**
-     * @param serverName a whole host name, as clients ask for it
-     * @param bundle whose certificate they get
+     * The certificate for one host name.
+     *
+     * @param serverName the exact host name that clients request
+     * @param bundle the SSL bundle to use
      */
     public record ServerNameBundle(
             @DefaultValue("") String serverName,
@@ -32,26 +34,25 @@ public record TlsSettings(
         serverNameBundles = List.copyOf(serverNameBundles);
         if (bundle.isEmpty() && (redirectPort != null || !serverNameBundles.isEmpty())) {
             throw new IllegalArgumentException(
-                    "holdfast.gateway.tls.bundle names the certificate of the data port: without it there is no TLS, and no use"
-                            + " for redirect-port and server-name-bundles");
+                    "holdfast.gateway.tls.bundle must be set when redirect-port or server-name-bundles is set");
         }
         for (ServerNameBundle name : serverNameBundles) {
             if (name.serverName().isEmpty()
                     || name.bundle().isEmpty()
                     || name.serverName().contains("*")) {
                 throw new IllegalArgumentException(
-                        "holdfast.gateway.tls.server-name-bundles have a whole server-name and a bundle each, not "
-                                + name);
+                        "each entry of holdfast.gateway.tls.server-name-bundles must have a bundle "
+                                + "and a server-name without wildcards (got " + name + ")");
             }
         }
     }
 
-    /** Whether the data port speaks TLS. */
+    /** Returns whether the data port uses TLS. */
     public boolean enabled() {
         return !bundle.isEmpty();
     }
 
-    /** As Spring Boot takes them. */
+    /** Converts these settings to the Spring Boot representation. */
     public Ssl toSsl() {
         Ssl ssl = Ssl.forBundle(bundle);
         ssl.setServerNameBundles(serverNameBundles.stream()

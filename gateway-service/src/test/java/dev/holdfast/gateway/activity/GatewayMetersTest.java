@@ -16,27 +16,27 @@ class GatewayMetersTest {
     private final GatewayMeters meters = new GatewayMeters(registry);
 
     @Test
-    void forgetsTheMetersOfAClusterThatIsGone() {
+    void removesMetersOfDeletedCluster() {
         for (ClusterId cluster : new ClusterId[] {SHOP, BANK}) {
-            meters.requestEnded(cluster, "unanswered", 1);
-            meters.retried(cluster, "refused");
-            meters.retryBudgetExhausted(cluster);
-            meters.pickedInPanic(cluster);
+            meters.recordRequest(cluster, "no-response", 1);
+            meters.recordRetry(cluster, "refused");
+            meters.recordRetryBudgetExhausted(cluster);
+            meters.recordPanicPick(cluster);
         }
-        meters.forget(SHOP);
+        meters.remove(SHOP);
         assertThat(registry.getMeters())
                 .hasSize(4)
                 .allMatch(meter -> "bank".equals(meter.getId().getTag("cluster")));
     }
 
     @Test
-    void forgetsTheMetersOfANodeThatIsGoneAndCountsAnewWhenItReturns() {
+    void removesMetersOfDeletedNodeAndRestartsCountingWhenItReturns() {
         NodeId node = new NodeId("node-1");
-        meters.requestEnded(SHOP, node, "2xx", 1);
-        meters.tryFailed(SHOP, node, "reset");
-        meters.forget(node);
+        meters.recordRequest(SHOP, node, "2xx", 1);
+        meters.recordAttemptFailure(SHOP, node, "reset");
+        meters.remove(node);
         assertThat(registry.getMeters()).isEmpty();
-        meters.requestEnded(SHOP, node, "2xx", 1);
+        meters.recordRequest(SHOP, node, "2xx", 1);
         assertThat(registry.get("holdfast.gateway.requests").timer().count()).isEqualTo(1);
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class BalancingTest {
 
     @Property(tries = 200)
-    void everyRoundGivesEachTargetItsWeight(
+    void roundRobinMatchesWeightsInEveryRound(
             @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = 9) Integer> weights) {
         List<Target> targets = targets(weights);
         WeightedRoundRobin policy = new WeightedRoundRobin(targets, null);
@@ -44,7 +44,7 @@ class BalancingTest {
     }
 
     @Property(tries = 200)
-    void noTargetRunsFarAheadOfItsShare(
+    void roundRobinSpreadsPicksEvenly(
             @ForAll @Size(min = 2, max = 8) List<@IntRange(min = 1, max = 9) Integer> weights) {
         List<Target> targets = targets(weights);
         WeightedRoundRobin policy = new WeightedRoundRobin(targets, null);
@@ -60,7 +60,7 @@ class BalancingTest {
     }
 
     @Test
-    void goesOnWhereItWasWhenATargetLeaves() {
+    void roundRobinKeepsPositionWhenTargetIsRemoved() {
         List<Target> three = targets(List.of(1, 1, 1));
         WeightedRoundRobin before = new WeightedRoundRobin(three, null);
         Target first = before.pick(0, target -> true);
@@ -69,10 +69,10 @@ class BalancingTest {
     }
 
     @Test
-    void aKeyKeepsItsNodeAndOnlyThoseOfANodeThatLeavesMove() {
+    void consistentHashRemapsOnlyKeysOfRemovedNode() {
         List<Target> four = targets(List.of(1, 1, 1, 2));
-        ConsistentHash before = new ConsistentHash(four, LoadForTests.IDLE);
-        ConsistentHash after = new ConsistentHash(four.subList(1, 4), LoadForTests.IDLE);
+        ConsistentHash before = new ConsistentHash(four, FakeNodeLoad.IDLE);
+        ConsistentHash after = new ConsistentHash(four.subList(1, 4), FakeNodeLoad.IDLE);
         Map<Target, Integer> picks = new HashMap<>();
         for (long key = 0; key < 10_000; key++) {
             Target target = Objects.requireNonNull(before.pick(key, any -> true));
@@ -88,18 +88,18 @@ class BalancingTest {
     }
 
     @Property(tries = 500)
-    void noNodeOfAKeyGetsMuchMoreThanItsShare(
+    void consistentHashBoundsLoadOfHotKey(
             @ForAll long key, @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = 9) Integer> weights) {
         List<Target> targets = targets(weights);
         Map<NodeId, Integer> outstanding = new HashMap<>();
         ConsistentHash policy = new ConsistentHash(
-                targets, target -> new LoadForTests(() -> outstanding.getOrDefault(target.id(), 0), 0));
+                targets, target -> new FakeNodeLoad(() -> outstanding.getOrDefault(target.id(), 0), 0));
         double sum = weights.stream().mapToInt(Integer::intValue).sum();
         for (int request = 1; request <= 200; request++) {
             Target target = Objects.requireNonNull(policy.pick(key, any -> true));
             int load = outstanding.merge(target.id(), 1, Integer::sum);
             int share = (int) Math.ceil(1.25 * request * target.weight() / sum);
-            assertThat(load).isLessThanOrEqualTo(Math.max(ConsistentHash.FEW, share));
+            assertThat(load).isLessThanOrEqualTo(Math.max(ConsistentHash.MIN_LOAD_BOUND, share));
         }
     }
 

@@ -20,27 +20,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How tiers share the requests. */
+/** Tests the distribution of requests over tiers. */
 class CandidatesTest {
 
-    /** The figures are those of Envoy's documentation of priority levels. */
+    /** The values are from the Envoy documentation of priority levels. */
     @ParameterizedTest
     @CsvSource({"100, 1.00", "72, 1.00", "71, 0.99", "50, 0.70", "25, 0.35"})
-    void theNextTierGetsWhatTheFirstCanNotTake(int healthy, double share) {
+    void spillsOverToNextTier(int healthy, double share) {
         Candidates candidates = candidates(new int[] {healthy, 100}, new int[] {100, 100});
         assertThat(candidates.tiers().get(0).share()).isCloseTo(share, within(0.007));
         assertThat(candidates.tiers().get(1).share()).isCloseTo(1 - share, within(0.007));
     }
 
     @Test
-    void aTierWithoutAnyGivesAllToTheNext() {
+    void skipsTierWithoutAvailableNodes() {
         assertThat(candidates(new int[] {0, 2, 2}, new int[] {4, 2, 2}).tiers())
                 .extracting(Tier::number, Tier::share)
                 .containsExactly(tuple(1, 1.0), tuple(2, 0.0));
     }
 
     @Property(tries = 500)
-    void sharesAddUpAndEarlierTiersAreFullFirst(
+    void sharesSumToOneAndFillTiersInOrder(
             @ForAll @IntRange(max = 10) int first,
             @ForAll @IntRange(max = 10) int second,
             @ForAll @IntRange(max = 10) int third) {
@@ -57,13 +57,13 @@ class CandidatesTest {
         for (Tier tier : candidates.tiers()) {
             boolean laterGetSome = candidates.tiers().stream()
                     .anyMatch(other -> other.number() > tier.number() && other.share() > 1e-9);
-            double fitness = Math.min(1, 1.4 * tier.targets().size() / 10);
-            assertThat(!laterGetSome || tier.share() >= fitness - 1e-9).isTrue();
+            double capacity = Math.min(1, 1.4 * tier.targets().size() / 10);
+            assertThat(!laterGetSome || tier.share() >= capacity - 1e-9).isTrue();
         }
     }
 
     @Test
-    void aTierInReserveThatIsDownDoesNotMakeTheFirstPanic() {
+    void doesNotPanicWhenOnlyBackupTierIsDown() {
         Candidates candidates = candidates(new int[] {2, 0}, new int[] {2, 8});
         assertThat(candidates.panic()).isFalse();
         assertThat(candidates.tiers())
@@ -72,7 +72,7 @@ class CandidatesTest {
     }
 
     @Test
-    void nodesThatDrainAreMissedInTheirTier() {
+    void drainingNodesReduceTierCapacity() {
         List<Node> nodes = List.of(
                 TestClusters.node("a", 0, Map.of(), AdminState.ENABLED),
                 TestClusters.node("b", 0, Map.of(), AdminState.DRAINING),
@@ -81,7 +81,7 @@ class CandidatesTest {
         assertThat(candidates.tiers().getFirst().share()).isCloseTo(0.7, within(1e-9));
     }
 
-    /** Of tiers with so many nodes, so many of them healthy. */
+    /** Builds tiers with the given total and healthy node counts. */
     private static Candidates candidates(int[] healthy, int[] sizes) {
         List<Node> up = new ArrayList<>();
         List<Node> down = new ArrayList<>();

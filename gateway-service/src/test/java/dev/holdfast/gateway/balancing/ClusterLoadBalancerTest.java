@@ -3,13 +3,13 @@ package dev.holdfast.gateway.balancing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.holdfast.gateway.ejection.Ejections;
-import dev.holdfast.gateway.routing.CurrentTable;
-import dev.holdfast.gateway.routing.Place;
+import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.routing.Locality;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Balancing;
@@ -42,14 +42,14 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.Response;
 
-/** Picks of a whole cluster, with a clock of its own. */
+/** Tests node selection for a whole cluster, with a fake clock. */
 class ClusterLoadBalancerTest {
 
     private static final ClusterId CLUSTER = new ClusterId("c");
 
     private static final int PICKS = 10_000;
 
-    private static final Balancing SLOWLY = new Balancing(
+    private static final Balancing WITH_SLOW_START = new Balancing(
             BalancingPolicy.WEIGHTED_ROUND_ROBIN,
             Optional.empty(),
             50,
@@ -57,15 +57,15 @@ class ClusterLoadBalancerTest {
             Duration.ofSeconds(100),
             Optional.empty());
 
-    private final CurrentTable table = new CurrentTable();
+    private final RoutingTableHolder table = new RoutingTableHolder();
     private final AtomicLong now = new AtomicLong();
-    private final Ejections ejections = new Ejections(Clock.systemUTC(), now::get);
+    private final OutlierDetector outlierDetector = new OutlierDetector(Clock.systemUTC(), now::get);
     private List<RegionId> nearest = List.of();
     private long revision;
 
     @ParameterizedTest
     @EnumSource(BalancingPolicy.class)
-    void aTierInReserveGetsNothingUntilItIsNeededAndThenWhatIsLacking(BalancingPolicy policy) {
+    void backupTierReceivesOnlySpillover(BalancingPolicy policy) {
         Balancing balancing = new Balancing(policy, Optional.empty(), 50);
         List<Node> nodes = List.of(node("a", 0), node("b", 0), node("c", 1));
         ClusterLoadBalancer balancer = balancer(Optional.empty());
@@ -79,18 +79,18 @@ class ClusterLoadBalancerTest {
     }
 
     @Test
-    void aRequestIsTriedAgainInItsTierBeforeAnother() {
+    void retriesWithinTierBeforeNextTier() {
         declare(Balancing.DEFAULT, List.of(node("a", 0), node("b", 0), node("c", 1)), 3);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
-        Tried tried = Tried.NONE;
+        AttemptedNodes attempted = AttemptedNodes.NONE;
         for (String expected : List.of("a", "b", "c")) {
-            NodeRequest wanted = new NodeRequest(0, tried, Map.of(), null, true);
-            assertThat(balancer.hasUntried(wanted)).isTrue();
-            NodeInstance picked = pick(balancer, wanted);
+            NodeRequest request = new NodeRequest(0, attempted, Map.of(), null, true);
+            assertThat(balancer.hasUntried(request)).isTrue();
+            NodeInstance picked = pick(balancer, request);
             assertThat(picked.getInstanceId()).isEqualTo(expected);
-            tried = tried.and(picked.target());
+            attempted = attempted.with(picked.target());
         }
-        assertThat(balancer.hasUntried(new NodeRequest(0, tried, Map.of(), null, true)))
+        assertThat(balancer.hasUntried(new NodeRequest(0, attempted, Map.of(), null, true)))
                 .isFalse();
     }
 
@@ -98,16 +98,16 @@ class ClusterLoadBalancerTest {
     @EnumSource(
             value = BalancingPolicy.class,
             names = {"WEIGHTED_ROUND_ROBIN", "LEAST_REQUEST"})
-    void aNearZoneIsPreferredAndWhatItCanNotTakeSpillsOver(BalancingPolicy policy) {
+    void prefersLocalZoneAndSpillsOverExcess(BalancingPolicy policy) {
         Balancing balancing = new Balancing(policy, Optional.empty(), 0, true, Duration.ZERO, Optional.empty());
-        ClusterLoadBalancer near = balancer(Optional.of(new Place(new RegionId("r"), new ZoneId("a"))));
-        ClusterLoadBalancer elsewhere = balancer(Optional.of(new Place(new RegionId("r"), new ZoneId("c"))));
+        ClusterLoadBalancer near = balancer(Optional.of(new Locality(new RegionId("r"), new ZoneId("a"))));
+        ClusterLoadBalancer elsewhere = balancer(Optional.of(new Locality(new RegionId("r"), new ZoneId("c"))));
         List<Node> nodes = List.of(in("a", "a1"), in("b", "b1"), in("b", "b2"), in("a", "a2"));
         declare(balancing, nodes, 4);
         assertThat(picks(near)).containsOnlyKeys("a1", "a2");
         assertThat(picks(elsewhere)).containsOnlyKeys("a1", "a2", "b1", "b2");
 
-        // One of three is in zone a: with half of all requests it would have half as much again as the others.
+        // Zone a has one of three nodes. With half of all requests, that node would get 1.5 times its fair share.
         declare(balancing, nodes, 3);
         Map<String, Integer> picks = picks(near);
         assertThat(picks).containsOnlyKeys("a1", "b1", "b2");
@@ -115,45 +115,45 @@ class ClusterLoadBalancerTest {
     }
 
     @Test
-    void aNodeThatBeginsToServeWarmsUp() {
+    void appliesSlowStartToNewNode() {
         ClusterLoadBalancer balancer = balancer(Optional.empty());
-        declare(SLOWLY, List.of(node("a", 0)), 1);
+        declare(WITH_SLOW_START, List.of(node("a", 0)), 1);
         assertThat(picks(balancer)).containsOnlyKeys("a");
 
-        declare(SLOWLY, List.of(node("a", 0), node("b", 0)), 2);
+        declare(WITH_SLOW_START, List.of(node("a", 0), node("b", 0)), 2);
         assertThat(shareOfB(balancer)).isCloseTo(0.1 / 1.1, within(0.01));
-        pass(Duration.ofSeconds(50));
+        advanceClock(Duration.ofSeconds(50));
         assertThat(shareOfB(balancer)).isCloseTo(0.55 / 1.55, within(0.01));
-        pass(Duration.ofSeconds(51));
+        advanceClock(Duration.ofSeconds(51));
         assertThat(shareOfB(balancer)).isCloseTo(0.5, within(0.01));
 
-        declare(SLOWLY, List.of(node("a", 0), node("b", 0)), 1);
+        declare(WITH_SLOW_START, List.of(node("a", 0), node("b", 0)), 1);
         assertThat(picks(balancer)).containsOnlyKeys("a");
-        declare(SLOWLY, List.of(node("a", 0), node("b", 0)), 2);
+        declare(WITH_SLOW_START, List.of(node("a", 0), node("b", 0)), 2);
         assertThat(shareOfB(balancer)).isCloseTo(0.1 / 1.1, within(0.01));
     }
 
     @Test
-    void nodesThatWereThereFirstAreNotNew() {
-        declare(SLOWLY, List.of(node("a", 0), node("b", 0)), 2);
+    void skipsSlowStartForInitialNodes() {
+        declare(WITH_SLOW_START, List.of(node("a", 0), node("b", 0)), 2);
         assertThat(shareOfB(balancer(Optional.empty()))).isCloseTo(0.5, within(0.01));
     }
 
     @Test
-    void nodesThatComeBackFromAnOutageOfAllWarmUpTogether() {
+    void warmsUpNodesTogetherAfterTotalOutage() {
         List<Node> nodes = List.of(node("a", 0), node("b", 0));
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         for (int healthy : List.of(2, 0, 1)) {
-            declare(SLOWLY, nodes, healthy);
+            declare(WITH_SLOW_START, nodes, healthy);
             picks(balancer);
         }
-        declare(SLOWLY, nodes, 2);
+        declare(WITH_SLOW_START, nodes, 2);
         assertThat(shareOfB(balancer)).isCloseTo(0.5, within(0.01));
     }
 
     @Test
-    void aNodeWarmsUpAlsoWhenAnotherRegionComesFirstMeanwhile() {
-        Balancing balancing = SLOWLY.with(new RegionPreference(RegionPolicy.LATENCY, List.of(), Map.of()));
+    void continuesSlowStartWhenRegionOrderChanges() {
+        Balancing balancing = WITH_SLOW_START.with(new RegionPreference(RegionPolicy.LATENCY, List.of(), Map.of()));
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         declare(balancing, List.of(node("a", 0)), 1);
         assertThat(picks(balancer)).containsOnlyKeys("a");
@@ -164,8 +164,8 @@ class ClusterLoadBalancerTest {
     }
 
     @Test
-    void nodesThatWarmedUpWhileAnotherRegionCameFirstAreNotNew() {
-        Balancing balancing = SLOWLY.with(new RegionPreference(RegionPolicy.LATENCY, List.of(), Map.of()));
+    void doesNotRepeatSlowStartWhenRegionBecomesPreferredAgain() {
+        Balancing balancing = WITH_SLOW_START.with(new RegionPreference(RegionPolicy.LATENCY, List.of(), Map.of()));
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         List<Node> before = List.of(TestClusters.in("eu", node("eu1", 0)), TestClusters.in("us", node("us1", 0)));
         List<Node> after = List.of(TestClusters.in("eu", node("eu2", 0)), TestClusters.in("us", node("us2", 0)));
@@ -176,25 +176,25 @@ class ClusterLoadBalancerTest {
         assertThat(picks(balancer)).containsOnlyKeys("us1");
         declare(balancing, after, 2);
         assertThat(picks(balancer)).containsOnlyKeys("eu2", "us2");
-        pass(Duration.ofSeconds(101));
+        advanceClock(Duration.ofSeconds(101));
         assertThat(picks(balancer)).containsOnlyKeys("us2");
         nearest = nearest.reversed();
         assertThat(picks(balancer)).containsOnlyKeys("eu2");
     }
 
     @Test
-    void aRouteToSomeNodesLeadsToNoOthers() {
+    void routesOnlyToNodesWithMatchingLabels() {
         Node blue = TestClusters.node("a", 0, Map.of("version", "v1"), AdminState.ENABLED);
         Node green = TestClusters.node("b", 0, Map.of("version", "v2", "rack", "7"), AdminState.ENABLED);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
-        NodeRequest toGreen = new NodeRequest(0, Tried.NONE, Map.of("version", "v2"), null, true);
+        NodeRequest toGreen = new NodeRequest(0, AttemptedNodes.NONE, Map.of("version", "v2"), null, true);
         declare(Balancing.DEFAULT, List.of(blue, green), 2);
         assertThat(picks(balancer, toGreen)).containsOnlyKeys("b");
-        NodeRequest again =
-                new NodeRequest(0, Tried.NONE.and(pick(balancer, toGreen).target()), toGreen.labels(), null, true);
-        assertThat(balancer.hasUntried(again)).isFalse();
+        NodeRequest retry = new NodeRequest(
+                0, AttemptedNodes.NONE.with(pick(balancer, toGreen).target()), toGreen.labels(), null, true);
+        assertThat(balancer.hasUntried(retry)).isFalse();
 
-        // All of them are down: panic, among them alone.
+        // All matching nodes are down, so panic mode applies to this subset only.
         declare(Balancing.DEFAULT, List.of(blue, green), 1);
         assertThat(pick(balancer, toGreen).panic()).isTrue();
         assertThat(picks(balancer, toGreen)).containsOnlyKeys("b");
@@ -209,7 +209,7 @@ class ClusterLoadBalancerTest {
     }
 
     @Test
-    void aUserStaysWhileTheNodeCanTakeRequests() {
+    void keepsStickySessionWhileNodeIsAvailable() {
         Balancing balancing = new Balancing(
                 BalancingPolicy.WEIGHTED_ROUND_ROBIN,
                 Optional.empty(),
@@ -222,39 +222,39 @@ class ClusterLoadBalancerTest {
         declare(balancing, nodes, 3);
         NodeRequest fromC = new NodeRequest(
                 0,
-                Tried.NONE,
+                AttemptedNodes.NONE,
                 Map.of(),
                 SessionToken.of(CLUSTER, nodes.getLast().id()),
                 true);
         assertThat(picks(balancer, fromC)).containsOnlyKeys("c");
         Target c = pick(balancer, fromC).target();
-        assertThat(balancer.isKeptAt(fromC, c)).isTrue();
+        assertThat(balancer.isPinnedTo(fromC, c)).isTrue();
         declare(balancing, nodes, 2);
-        assertThat(balancer.isKeptAt(fromC, c)).isFalse();
+        assertThat(balancer.isPinnedTo(fromC, c)).isFalse();
         assertThat(picks(balancer, fromC)).containsOnlyKeys("a", "b");
-        assertThat(picks(balancer, new NodeRequest(0, Tried.NONE, Map.of(), "made up", true)))
+        assertThat(picks(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), "unknown token", true)))
                 .containsOnlyKeys("a", "b");
     }
 
     @Test
-    void aRegionComesBeforeOthersAndThoseGetWhatItCanNotTake() {
+    void prefersRegionAndSpillsOverExcess() {
         List<Node> nodes = List.of(
                 TestClusters.in("eu", node("eu1", 0)),
                 TestClusters.in("eu", node("eu2", 0)),
                 TestClusters.in("us", node("us1", 0)),
                 TestClusters.in("ap", node("ap1", 0)));
-        ClusterLoadBalancer balancer = balancer(Optional.of(new Place(new RegionId("us"), new ZoneId("a"))));
+        ClusterLoadBalancer balancer = balancer(Optional.of(new Locality(new RegionId("us"), new ZoneId("a"))));
         List<RegionId> order = List.of(new RegionId("eu"), new RegionId("ap"));
         declare(preferring(RegionPolicy.PRIORITY, order), nodes, 4);
         assertThat(picks(balancer)).containsOnlyKeys("eu1", "eu2");
 
-        // One of two can take 1.4 times its half, and the next region gets the rest.
+        // One of two nodes can take 1.4 * 50% of the requests. The next region gets the rest.
         declare(preferring(RegionPolicy.PRIORITY, order), nodes.reversed(), 3);
         Map<String, Integer> picks = picks(balancer);
         assertThat(picks).containsOnlyKeys("eu2", "ap1");
         assertThat((double) picks.getOrDefault("ap1", 0)).isCloseTo(0.3 * PICKS, within(0.03 * PICKS));
 
-        declare(preferring(RegionPolicy.OWN, order), nodes, 4);
+        declare(preferring(RegionPolicy.LOCAL, order), nodes, 4);
         assertThat(picks(balancer)).containsOnlyKeys("us1");
         declare(preferring(RegionPolicy.WEIGHTED, List.of()), nodes, 4);
         assertThat(picks(balancer)).hasSize(4);
@@ -264,9 +264,9 @@ class ClusterLoadBalancerTest {
     @EnumSource(
             value = RegionPolicy.class,
             names = {"WEIGHTED", "PRIORITY"})
-    void aRegionThatIsEvacuatedGetsItsShareOfWhatItWouldGet(RegionPolicy policy) {
+    void scalesTrafficOfEvacuatedRegionByItsShare(RegionPolicy policy) {
         List<Node> nodes = List.of(TestClusters.in("eu", node("eu1", 0)), TestClusters.in("us", node("us1", 0)));
-        ClusterLoadBalancer balancer = balancer(Optional.of(new Place(new RegionId("eu"), new ZoneId("a"))));
+        ClusterLoadBalancer balancer = balancer(Optional.of(new Locality(new RegionId("eu"), new ZoneId("a"))));
         double usual = policy == RegionPolicy.PRIORITY ? 1 : 0.5;
         Balancing balancing = preferring(policy, List.of(new RegionId("eu")));
         for (int share : List.of(75, 10, 100)) {
@@ -275,17 +275,17 @@ class ClusterLoadBalancerTest {
                     .as("%d %%", share)
                     .isCloseTo(usual * share / 100 * PICKS, within(0.03 * PICKS));
         }
-        // When nobody else can, it takes everything.
+        // The evacuated region takes all requests when no other region is available.
         declare(balancing, nodes, 1, Map.of(new RegionId("eu"), 10));
         assertThat(picks(balancer)).containsOnlyKeys("eu1");
-        // Who comes to a gateway that keeps to its own region was led there.
-        declare(preferring(RegionPolicy.OWN, List.of()), nodes, 2, Map.of(new RegionId("eu"), 10));
+        // With the LOCAL policy, the share was already applied before the request reached this gateway.
+        declare(preferring(RegionPolicy.LOCAL, List.of()), nodes, 2, Map.of(new RegionId("eu"), 10));
         assertThat(picks(balancer)).containsOnlyKeys("eu1");
     }
 
-    /** By one draw for both, those who have left the region would miss most of what the next one can take. */
+    /** With a single hash for both decisions, the evacuated keys would miss most of the capacity of the next region. */
     @Test
-    void usersWhoLeaveARegionByTheirKeyAreSharedOutAnew() {
+    void redistributesEvacuatedKeysWithIndependentHash() {
         List<Node> nodes = List.of(
                 TestClusters.in("eu", node("eu1", 0)),
                 TestClusters.in("us", node("us1", 0)),
@@ -294,12 +294,12 @@ class ClusterLoadBalancerTest {
         RegionPreference euFirst = new RegionPreference(RegionPolicy.PRIORITY, List.of(new RegionId("eu")), Map.of());
         declare(byKey.with(euFirst), nodes, 2, Map.of(new RegionId("eu"), 50));
         Map<String, Integer> picks = picks(balancer(Optional.empty()));
-        // Half of the users leave, and one of two nodes can take 1.4 times its half of them.
+        // Half of the keys leave the region, and one of two nodes can take 1.4 * 50% of those.
         assertThat((double) picks.getOrDefault("us1", 0)).isCloseTo(0.35 * PICKS, within(0.03 * PICKS));
     }
 
     @Test
-    void theNewestReleaseCanBeLookedAtBeforeItHasAnyTraffic() {
+    void previewsNewestReleaseBeforeItReceivesTraffic() {
         List<Node> nodes = List.of(
                 TestClusters.node("old", 0, Map.of("release", "9"), AdminState.ENABLED),
                 TestClusters.node("new", 0, Map.of("release", "10"), AdminState.ENABLED)
@@ -307,16 +307,16 @@ class ClusterLoadBalancerTest {
         declare(Balancing.DEFAULT, nodes, 2);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         assertThat(picks(balancer)).containsOnlyKeys("old");
-        assertThat(picks(balancer, new NodeRequest(0, Tried.NONE, Map.of("release", "newest"), null, true)))
+        assertThat(picks(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of("release", "newest"), null, true)))
                 .containsOnlyKeys("new");
     }
 
     @Test
-    void theNearestRegionChangesWithWhatIsMeasured() {
+    void routesToRegionWithLowestMeasuredLatency() {
         List<Node> nodes = List.of(TestClusters.in("eu", node("eu1", 0)), TestClusters.in("us", node("us1", 0)));
         ClusterLoadBalancer balancer = balancer(Optional.empty());
         declare(preferring(RegionPolicy.LATENCY, List.of()), nodes, 2);
-        assertThat(picks(balancer)).as("nothing is known").hasSize(2);
+        assertThat(picks(balancer)).as("no latency has been measured").hasSize(2);
         nearest = List.of(new RegionId("us"), new RegionId("eu"));
         assertThat(picks(balancer)).containsOnlyKeys("us1");
         nearest = nearest.reversed();
@@ -324,7 +324,7 @@ class ClusterLoadBalancerTest {
     }
 
     @Test
-    void clientsComeToTheRegionOfTheirSmallestSubnet() {
+    void routesClientsByMostSpecificSubnet() {
         List<Node> nodes = List.of(TestClusters.in("eu", node("eu1", 0)), TestClusters.in("us", node("us1", 0)));
         RegionPreference byClient = new RegionPreference(
                 RegionPolicy.GEOGRAPHIC,
@@ -351,7 +351,7 @@ class ClusterLoadBalancerTest {
     }
 
     @Test
-    void clientsOfOneRegionDisturbNoTurnsInAnother() {
+    void keepsSeparateRoundRobinStatePerRegion() {
         List<Node> nodes = List.of(
                 TestClusters.in("eu", node("eu1", 0)),
                 TestClusters.in("eu", node("eu2", 0)),
@@ -369,11 +369,11 @@ class ClusterLoadBalancerTest {
     }
 
     private static NodeRequest from(String client) {
-        return new NodeRequest(0, Tried.NONE, Map.of(), null, true, InetAddress.ofLiteral(client), null);
+        return new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true, InetAddress.ofLiteral(client), null);
     }
 
     @Test
-    void aRegionThatIsDownIsNoReasonForPanicWhereTheFirstOneCanTakeAll() {
+    void doesNotPanicWhenPreferredRegionHasEnoughCapacity() {
         List<Node> nodes = List.of(
                 TestClusters.in("eu", node("eu1", 0)),
                 TestClusters.in("us", node("us1", 0)),
@@ -387,7 +387,7 @@ class ClusterLoadBalancerTest {
     }
 
     @Test
-    void aUserStaysInARegionWhileItHasANodeThatCanTakeRequests() {
+    void keepsStickyRegionWhileItHasAvailableNode() {
         Balancing balancing = new Balancing(
                 BalancingPolicy.WEIGHTED_ROUND_ROBIN,
                 Optional.empty(),
@@ -401,15 +401,15 @@ class ClusterLoadBalancerTest {
                 TestClusters.in("us", node("us2", 0)));
         declare(balancing, nodes, 3);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
-        NodeInstance first = pick(balancer, new NodeRequest(0, Tried.NONE, Map.of(), null, true));
+        NodeInstance first = pick(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true));
         while (!first.getInstanceId().equals("us1")) {
-            first = pick(balancer, new NodeRequest(0, Tried.NONE, Map.of(), null, true));
+            first = pick(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true));
         }
         String session = SessionToken.of(CLUSTER, StickyCookie.Scope.REGION, first.target());
-        NodeRequest fromUs = new NodeRequest(0, Tried.NONE, Map.of(), session, true);
+        NodeRequest fromUs = new NodeRequest(0, AttemptedNodes.NONE, Map.of(), session, true);
         assertThat(picks(balancer, fromUs)).containsOnlyKeys("us1", "us2");
-        assertThat(balancer.isKeptAt(fromUs, first.target()))
-                .as("the region's other node will do")
+        assertThat(balancer.isPinnedTo(fromUs, first.target()))
+                .as("any node of the region is acceptable")
                 .isFalse();
         declare(balancing, nodes, 2);
         assertThat(picks(balancer, fromUs)).containsOnlyKeys("us1");
@@ -421,17 +421,17 @@ class ClusterLoadBalancerTest {
         return Balancing.DEFAULT.with(new RegionPreference(policy, order, Map.of()));
     }
 
-    private ClusterLoadBalancer balancer(Optional<Place> place) {
+    private ClusterLoadBalancer balancer(Optional<Locality> locality) {
         Random random = new Random(17);
         return new ClusterLoadBalancer(
                 CLUSTER,
-                new ClusterLoadBalancer.Surroundings(
+                new ClusterLoadBalancer.BalancerContext(
                         table,
-                        ejections,
-                        (node, cluster) -> new LoadForTests(() -> 0, 0),
+                        outlierDetector,
+                        (node, cluster) -> new FakeNodeLoad(() -> 0, 0),
                         () -> random,
                         now::get,
-                        place,
+                        locality,
                         () -> nearest));
     }
 
@@ -440,7 +440,7 @@ class ClusterLoadBalancerTest {
     }
 
     private void declare(Balancing balancing, List<Node> nodes, int healthy, Map<RegionId, Integer> shares) {
-        ClusterState.Members members = TestClusters.members(
+        ClusterState.ClusterSnapshot clusterSnapshot = TestClusters.members(
                 TestClusters.settings(balancing, Ejection.DEFAULT),
                 nodes,
                 nodes.stream()
@@ -449,9 +449,9 @@ class ClusterLoadBalancerTest {
         table.update(new ClusterState(
                 new Revision(++revision),
                 List.of(),
-                Map.of(CLUSTER, members),
+                Map.of(CLUSTER, clusterSnapshot),
                 Optional.empty(),
-                new RegionsOff(Set.of(), Map.of(), shares)));
+                new DisabledRegions(Set.of(), Map.of(), shares)));
     }
 
     private static Node node(String id, int tier) {
@@ -462,7 +462,7 @@ class ClusterLoadBalancerTest {
         return TestClusters.node(id, zone, 1, AdminState.ENABLED);
     }
 
-    private void pass(Duration time) {
+    private void advanceClock(Duration time) {
         now.addAndGet(time.toNanos());
     }
 
@@ -474,7 +474,7 @@ class ClusterLoadBalancerTest {
         Map<String, Integer> picks = new HashMap<>();
         for (long key = 0; key < PICKS; key++) {
             picks.merge(
-                    pick(balancer, new NodeRequest(key, Tried.NONE, Map.of(), null, true))
+                    pick(balancer, new NodeRequest(key, AttemptedNodes.NONE, Map.of(), null, true))
                             .getInstanceId(),
                     1,
                     Integer::sum);
@@ -482,17 +482,17 @@ class ClusterLoadBalancerTest {
         return picks;
     }
 
-    private static Map<String, Integer> picks(ClusterLoadBalancer balancer, NodeRequest wanted) {
+    private static Map<String, Integer> picks(ClusterLoadBalancer balancer, NodeRequest request) {
         Map<String, Integer> picks = new HashMap<>();
         for (int i = 0; i < 100; i++) {
-            picks.merge(pick(balancer, wanted).getInstanceId(), 1, Integer::sum);
+            picks.merge(pick(balancer, request).getInstanceId(), 1, Integer::sum);
         }
         return picks;
     }
 
-    private static NodeInstance pick(ClusterLoadBalancer balancer, NodeRequest wanted) {
+    private static NodeInstance pick(ClusterLoadBalancer balancer, NodeRequest request) {
         Response<ServiceInstance> response =
-                balancer.choose(new DefaultRequest<>(wanted)).blockOptional().orElseThrow();
+                balancer.choose(new DefaultRequest<>(request)).blockOptional().orElseThrow();
         return (NodeInstance) Objects.requireNonNull(response.getServer());
     }
 }

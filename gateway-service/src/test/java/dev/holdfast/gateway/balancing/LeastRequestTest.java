@@ -21,18 +21,18 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** In a world with a clock of its own, where nodes answer after times that are known. */
+/** Uses a simulation with a fake clock and known node latencies. */
 class LeastRequestTest {
 
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
     @Test
-    void avoidsTheBusyNodeAndKeepsToWeights() {
+    void avoidsBusyNodeAndRespectsWeights() {
         List<Target> targets = BalancingTest.targets(List.of(1, 1, 2));
         Random random = new Random(42);
         LeastRequest policy = new LeastRequest(
                 targets,
-                target -> new LoadForTests(() -> target.equals(targets.getFirst()) ? 100 : 1, 0),
+                target -> new FakeNodeLoad(() -> target.equals(targets.getFirst()) ? 100 : 1, 0),
                 () -> random,
                 () -> 0);
         Map<Target, Integer> picks = new HashMap<>();
@@ -45,91 +45,92 @@ class LeastRequestTest {
     }
 
     @Test
-    void picksAlsoWhenTargetsFillUpMeanwhile() {
+    void picksTargetWhenEligibilityChangesDuringSelection() {
         List<Target> targets = BalancingTest.targets(List.of(1, 1, 2));
         Random random = new Random(42);
-        LeastRequest policy = new LeastRequest(targets, LoadForTests.IDLE, () -> random, () -> 0);
-        AtomicInteger asked = new AtomicInteger();
-        assertThat(policy.pick(0, target -> asked.incrementAndGet() <= targets.size()))
+        LeastRequest policy = new LeastRequest(targets, FakeNodeLoad.IDLE, () -> random, () -> 0);
+        AtomicInteger calls = new AtomicInteger();
+        assertThat(policy.pick(0, target -> calls.incrementAndGet() <= targets.size()))
                 .isEqualTo(targets.getLast());
     }
 
     @Property(tries = 50)
-    void aNodeOfTenfoldLatencyGetsASmallShare(
+    void nodeWithTenfoldLatencyGetsSmallShare(
             @ForAll long seed,
             @ForAll @IntRange(min = 2, max = 8) int size,
             @ForAll @IntRange(min = 10, max = 2000) int rate) {
-        World world = new World(seed, size, rate);
-        world.latencies[0] = 100 * MILLI;
-        world.send(5_000);
-        // An even share would be one in size.
-        assertThat(world.answeredBy(0)).isLessThan(5_000 / size / 5);
+        Simulation simulation = new Simulation(seed, size, rate);
+        simulation.latencies[0] = 100 * MILLI;
+        simulation.send(5_000);
+        // An even share would be 1 / size.
+        assertThat(simulation.requestsTo(0)).isLessThan(5_000 / size / 5);
     }
 
     @Property(tries = 50)
-    void aNodeThatTurnsSlowLosesItsRequestsAndGetsThemBack(
+    void slowNodeLosesTrafficAndRegainsItAfterRecovery(
             @ForAll long seed, @ForAll @IntRange(min = 3, max = 8) int size) {
-        World world = new World(seed, size, 500);
-        world.send(2_000);
-        int share = world.answeredBy(0);
+        Simulation simulation = new Simulation(seed, size, 500);
+        simulation.send(2_000);
+        int share = simulation.requestsTo(0);
         assertThat((double) share).isCloseTo(2_000.0 / size, within(600.0 / size));
 
-        world.latencies[0] = 200 * MILLI;
-        world.send(200); // Until its first slow answer is there, and a moment more.
-        int before = world.answeredBy(0);
-        world.send(2_000);
-        assertThat(world.answeredBy(0) - before).isLessThan(2_000 / size / 10);
+        simulation.latencies[0] = 200 * MILLI;
+        simulation.send(200); // Slightly longer than its first slow response takes.
+        int before = simulation.requestsTo(0);
+        simulation.send(2_000);
+        assertThat(simulation.requestsTo(0) - before).isLessThan(2_000 / size / 10);
 
-        world.latencies[0] = 10 * MILLI;
-        world.send(30_000);
-        before = world.answeredBy(0);
-        world.send(2_000);
-        assertThat((double) world.answeredBy(0) - before).isCloseTo(2_000.0 / size, within(600.0 / size));
+        simulation.latencies[0] = 10 * MILLI;
+        simulation.send(30_000);
+        before = simulation.requestsTo(0);
+        simulation.send(2_000);
+        assertThat((double) simulation.requestsTo(0) - before).isCloseTo(2_000.0 / size, within(600.0 / size));
     }
 
     @Property(tries = 50)
-    void aNewNodeIsNotFloodedBeforeItHasAnswered(@ForAll long seed, @ForAll @IntRange(min = 3, max = 8) int size) {
-        World world = new World(seed, size, 1000);
-        world.known(1);
-        world.latencies[0] = 3_000 * MILLI; // It has just started and compiles.
-        world.send(2_000);
-        assertThat(world.nodes.getFirst().outstanding).isLessThanOrEqualTo(3);
+    void doesNotFloodNewNodeBeforeFirstResponse(@ForAll long seed, @ForAll @IntRange(min = 3, max = 8) int size) {
+        Simulation simulation = new Simulation(seed, size, 1000);
+        simulation.seedLatencies(1);
+        simulation.latencies[0] = 3_000 * MILLI; // The node has just started and is still JIT compiling.
+        simulation.send(2_000);
+        assertThat(simulation.nodes.getFirst().outstanding).isLessThanOrEqualTo(3);
     }
 
     @Test
-    void oneSlowAnswerOfAMixedServiceDoesNotSendEverythingToTheOthers() {
-        World world = new World(7, 2, 2000);
-        world.known(0);
-        world.nodes.getFirst().latency.took(60_000 * MILLI, 0);
-        world.send(4_000);
-        assertThat(world.answeredBy(0)).isGreaterThan(40);
+    void singleSlowResponseDoesNotDivertAllTraffic() {
+        Simulation simulation = new Simulation(7, 2, 2000);
+        simulation.seedLatencies(0);
+        simulation.nodes.getFirst().latency.record(60_000 * MILLI, 0);
+        simulation.send(4_000);
+        assertThat(simulation.requestsTo(0)).isGreaterThan(40);
     }
 
     @Test
-    void nodesThatAreAlikeGetWhatTheirWeightsSay() {
-        World world = new World(3, 2, 50);
-        world.weights(List.of(1, 3));
-        world.known(0);
-        world.send(10_000);
-        assertThat((double) world.answeredBy(0)).isCloseTo(2_500, within(300.0));
+    void distributesByWeightWhenLatenciesAreEqual() {
+        Simulation simulation = new Simulation(3, 2, 50);
+        simulation.weights(List.of(1, 3));
+        simulation.seedLatencies(0);
+        simulation.send(10_000);
+        assertThat((double) simulation.requestsTo(0)).isCloseTo(2_500, within(300.0));
     }
 
-    /** Nodes that answer after 10 ms each. */
-    private static final class World {
+    /** Simulates nodes with a default latency of 10 ms. */
+    private static final class Simulation {
 
         private final Random random;
         private final long interval;
         private final long[] latencies;
         private final List<Node> nodes = new ArrayList<>();
-        private final PriorityQueue<Answer> answers = new PriorityQueue<>(Comparator.comparingLong(Answer::at));
+        private final PriorityQueue<PendingResponse> responses =
+                new PriorityQueue<>(Comparator.comparingLong(PendingResponse::at));
         private LeastRequest policy;
         private long now = 1;
 
-        private record Answer(long at, long took, Node node) {}
+        private record PendingResponse(long at, long latencyNanos, Node node) {}
 
         private static final class Node implements NodeLoad {
 
-            private final PeakLatency latency = new PeakLatency();
+            private final PeakEwmaLatency latency = new PeakEwmaLatency();
             private int outstanding;
             private int picked;
 
@@ -140,11 +141,11 @@ class LeastRequestTest {
 
             @Override
             public double latency(long now) {
-                return latency.at(now);
+                return latency.estimateAt(now);
             }
         }
 
-        World(long seed, int size, int requestsPerSecond) {
+        Simulation(long seed, int size, int requestsPerSecond) {
             random = new Random(seed);
             interval = TimeUnit.SECONDS.toNanos(1) / requestsPerSecond;
             latencies = new long[size];
@@ -164,31 +165,31 @@ class LeastRequestTest {
             return new LeastRequest(targets, target -> nodes.get(targets.indexOf(target)), () -> random, () -> now);
         }
 
-        /** The nodes from this one on have answered before. */
-        void known(int from) {
-            nodes.subList(from, nodes.size()).forEach(node -> node.latency.took(10 * MILLI, now));
+        /** Records one response for each node, starting at index {@code from}. */
+        void seedLatencies(int from) {
+            nodes.subList(from, nodes.size()).forEach(node -> node.latency.record(10 * MILLI, now));
         }
 
         void send(int requests) {
             for (int i = 0; i < requests; i++) {
                 now += interval;
-                while (!answers.isEmpty() && answers.peek().at() <= now) {
-                    Answer answer = answers.remove();
-                    answer.node().outstanding--;
-                    answer.node().latency.took(answer.took(), answer.at());
+                while (!responses.isEmpty() && responses.peek().at() <= now) {
+                    PendingResponse response = responses.remove();
+                    response.node().outstanding--;
+                    response.node().latency.record(response.latencyNanos(), response.at());
                 }
                 Target target = Objects.requireNonNull(policy.pick(0, any -> true));
                 int index = Integer.parseInt(target.id().value().substring(1));
                 Node node = nodes.get(index);
                 node.outstanding++;
                 node.picked++;
-                // No two answers take quite the same time.
-                long took = (long) (latencies[index] * (0.9 + 0.2 * random.nextDouble()));
-                answers.add(new Answer(now + took, took, node));
+                // Add jitter.
+                long latencyNanos = (long) (latencies[index] * (0.9 + 0.2 * random.nextDouble()));
+                responses.add(new PendingResponse(now + latencyNanos, latencyNanos, node));
             }
         }
 
-        int answeredBy(int node) {
+        int requestsTo(int node) {
             return nodes.get(node).picked;
         }
     }

@@ -20,13 +20,13 @@ class CacheControlTest {
     }
 
     @Test
-    void aCommaInQuotesEndsNoDirective() {
+    void quotedCommaDoesNotEndDirective() {
         CacheControl control = CacheControl.of(List.of("no-cache=\"set-cookie, private\", max-age=5"));
         assertThat(control.directives().keySet()).containsExactlyInAnyOrder("no-cache", "max-age");
     }
 
     @Test
-    void theFirstOfADirectiveCountsAndWhatIsNoNumberIsNothing() {
+    void usesFirstOccurrenceAndTreatsInvalidNumberAsZero() {
         assertThat(CacheControl.of(List.of("max-age=1, max-age=100")).seconds("max-age"))
                 .contains(Duration.ofSeconds(1));
         assertThat(CacheControl.of(List.of("max-age=-5")).seconds("max-age")).contains(Duration.ZERO);
@@ -36,7 +36,7 @@ class CacheControlTest {
     }
 
     @Property(tries = 500)
-    void whateverComesHidesNoDirectiveBeforeIt(@ForAll String junk) {
+    void arbitraryInputDoesNotHideEarlierDirective(@ForAll String junk) {
         CacheControl control = CacheControl.of(List.of("no-store," + junk));
         assertThat(control.has("no-store")).isTrue();
         control.directives().keySet().forEach(control::seconds);

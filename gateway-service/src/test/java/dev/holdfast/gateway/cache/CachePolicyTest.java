@@ -2,7 +2,7 @@ package dev.holdfast.gateway.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.gateway.cache.Freshness.Use;
+import dev.holdfast.gateway.cache.Freshness.Usability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,44 +37,44 @@ class CachePolicyTest {
         return CachePolicy.freshness(headers(), 200, headers("Cache-Control", control, "ETag", "\"1\""), NOW);
     }
 
-    private static Use use(String control, Duration age) {
-        return freshness(control).orElseThrow().use(age, CacheControl.NONE, HOUR);
+    private static Usability usability(String control, Duration age) {
+        return freshness(control).orElseThrow().usability(age, CacheControl.NONE, HOUR);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"no-store, max-age=60", "private, max-age=60", "private=\"x\", public", "must-revalidate"})
-    void doesNotKeepWhatMayNotBeShared(String control) {
+    void doesNotStorePrivateResponses(String control) {
         assertThat(freshness(control)).isEmpty();
     }
 
     @Test
-    void doesNotKeepWhatSaysNothingAboutIt() {
+    void doesNotStoreResponseWithoutCacheDirectives() {
         HttpHeaders page = headers("ETag", "\"1\"", "Last-Modified", "Thu, 01 Jan 2026 00:00:00 GMT");
         assertThat(CachePolicy.freshness(headers(), 200, page, NOW)).isEmpty();
     }
 
     @Test
-    void keepsNoCookiesNoFailuresNoPartsAndNothingThatDependsOnEverything() {
-        HttpHeaders kept = headers("Cache-Control", "public, max-age=60");
-        assertThat(CachePolicy.freshness(headers(), 200, kept, NOW)).isPresent();
-        assertThat(CachePolicy.freshness(headers(), 404, kept, NOW)).isPresent();
+    void doesNotStoreCookiesErrorsPartialContentOrVaryWildcard() {
+        HttpHeaders stored = headers("Cache-Control", "public, max-age=60");
+        assertThat(CachePolicy.freshness(headers(), 200, stored, NOW)).isPresent();
+        assertThat(CachePolicy.freshness(headers(), 404, stored, NOW)).isPresent();
         for (int status : new int[] {206, 304, 400, 401, 500, 503}) {
-            assertThat(CachePolicy.freshness(headers(), status, kept, NOW)).isEmpty();
+            assertThat(CachePolicy.freshness(headers(), status, stored, NOW)).isEmpty();
         }
-        kept.set("Vary", "Accept, *");
-        assertThat(CachePolicy.freshness(headers(), 200, kept, NOW)).isEmpty();
-        kept.remove("Vary");
-        kept.set("Set-Cookie", "a=b");
-        assertThat(CachePolicy.freshness(headers(), 200, kept, NOW)).isEmpty();
+        stored.set("Vary", "Accept, *");
+        assertThat(CachePolicy.freshness(headers(), 200, stored, NOW)).isEmpty();
+        stored.remove("Vary");
+        stored.set("Set-Cookie", "a=b");
+        assertThat(CachePolicy.freshness(headers(), 200, stored, NOW)).isEmpty();
     }
 
-    /** Gateways tell nodes who asks, and the request itself doesn't. */
+    /** The gateway sets these headers itself, so the incoming request does not show their values. */
     @ParameterizedTest
     @CsvSource({"X-Forwarded-For, false", "'Accept, forwarded', false", "X-Forwarded-Proto, true"})
-    void whatDependsOnTheClientsAddressIsNotKept(String vary, boolean isKept) {
-        HttpHeaders answer = headers("Cache-Control", "public, max-age=60", "Vary", vary);
-        Optional<Freshness> freshness = CachePolicy.freshness(headers(), 200, answer, NOW);
-        assertThat(freshness.isPresent()).isEqualTo(isKept);
+    void doesNotStoreResponseThatVariesByClientAddress(String vary, boolean cacheable) {
+        HttpHeaders response = headers("Cache-Control", "public, max-age=60", "Vary", vary);
+        Optional<Freshness> freshness = CachePolicy.freshness(headers(), 200, response, NOW);
+        assertThat(freshness.isPresent()).isEqualTo(cacheable);
     }
 
     @ParameterizedTest
@@ -84,65 +84,65 @@ class CachePolicyTest {
         "'s-maxage=60', true",
         "'max-age=6, must-revalidate', true"
     })
-    void whatWasMadeForAnAuthorizedUserIsKeptOnlyWhenItSaysSo(String control, boolean isKept) {
+    void storesAuthorizedResponseOnlyIfExplicitlyAllowed(String control, boolean cacheable) {
         HttpHeaders authorized = headers("Authorization", "Bearer a");
         assertThat(CachePolicy.freshness(authorized, 200, headers("Cache-Control", control), NOW)
                         .isPresent())
-                .isEqualTo(isKept);
+                .isEqualTo(cacheable);
     }
 
     @ParameterizedTest
     @CsvSource({
         "'max-age=60', 59, FRESH",
         "'max-age=60', 60, STALE_IF_ERROR",
-        "'max-age=60', 3660, IF_VALIDATED",
-        "'max-age=60, s-maxage=10', 11, IF_VALIDATED",
+        "'max-age=60', 3660, MUST_REVALIDATE",
+        "'max-age=60, s-maxage=10', 11, MUST_REVALIDATE",
         "'s-maxage=10, stale-if-error=5', 14, STALE_IF_ERROR",
         "'s-maxage=10, stale-while-revalidate=5', 14, STALE_WHILE_REVALIDATE",
         "'max-age=60, stale-while-revalidate=5', 66, STALE_IF_ERROR",
-        "'max-age=60, stale-if-error=0', 61, IF_VALIDATED",
-        "'max-age=60, must-revalidate, stale-if-error=50', 61, IF_VALIDATED",
-        "'max-age=60, proxy-revalidate', 61, IF_VALIDATED",
-        "'max-age=60, no-cache', 0, IF_VALIDATED",
-        "'max-age=0', 0, IF_VALIDATED",
+        "'max-age=60, stale-if-error=0', 61, MUST_REVALIDATE",
+        "'max-age=60, must-revalidate, stale-if-error=50', 61, MUST_REVALIDATE",
+        "'max-age=60, proxy-revalidate', 61, MUST_REVALIDATE",
+        "'max-age=60, no-cache', 0, MUST_REVALIDATE",
+        "'max-age=0', 0, MUST_REVALIDATE",
         "'max-age=0, public', 0, STALE_IF_ERROR",
         "'public', 0, STALE_IF_ERROR"
     })
-    void tellsWhatAnAnswerIsGoodFor(String control, int age, Use use) {
-        assertThat(use(control, Duration.ofSeconds(age))).isEqualTo(use);
+    void determinesUsabilityFromDirectivesAndAge(String control, int age, Usability usability) {
+        assertThat(usability(control, Duration.ofSeconds(age))).isEqualTo(usability);
     }
 
     @Test
-    void expiresCountsFromTheNodesOwnDate() {
-        HttpHeaders answer =
+    void expiresIsRelativeToDateHeader() {
+        HttpHeaders response =
                 headers("Date", "Thu, 01 Jan 2015 00:00:00 GMT", "Expires", "Thu, 01 Jan 2015 00:01:00 GMT");
-        assertThat(CachePolicy.freshness(headers(), 200, answer, NOW)
+        assertThat(CachePolicy.freshness(headers(), 200, response, NOW)
                         .orElseThrow()
                         .lifetime())
                 .isEqualTo(Duration.ofMinutes(1));
-        answer.remove("Date");
-        assertThat(CachePolicy.freshness(headers(), 200, answer, NOW)).isEmpty();
-        answer.set("Expires", "0");
-        assertThat(CachePolicy.freshness(headers(), 200, answer, NOW)).isEmpty();
+        response.remove("Date");
+        assertThat(CachePolicy.freshness(headers(), 200, response, NOW)).isEmpty();
+        response.set("Expires", "0");
+        assertThat(CachePolicy.freshness(headers(), 200, response, NOW)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"no-cache", "max-age=0", "max-age=9", "min-fresh=51"})
-    void aUserMayWantANewerAnswerAndStillGetsTheOldOneWhenNodesFail(String request) {
+    void requestForFresherResponseStillAllowsStaleIfError(String request) {
         Freshness freshness = freshness("max-age=60, stale-while-revalidate=60").orElseThrow();
-        Use use = freshness.use(Duration.ofSeconds(10), CacheControl.of(List.of(request)), HOUR);
-        assertThat(use).isEqualTo(Use.STALE_IF_ERROR);
+        Usability usability = freshness.usability(Duration.ofSeconds(10), CacheControl.of(List.of(request)), HOUR);
+        assertThat(usability).isEqualTo(Usability.STALE_IF_ERROR);
     }
 
     @Test
-    void renewsTheHeadersThatA304Tells() {
-        HttpHeaders kept = headers("ETag", "\"1\"", "Content-Length", "5", "Cache-Control", "max-age=1");
-        HttpHeaders renewed = CachePolicy.renewed(
-                kept,
+    void updatesStoredHeadersFrom304() {
+        HttpHeaders stored = headers("ETag", "\"1\"", "Content-Length", "5", "Cache-Control", "max-age=1");
+        HttpHeaders updated = CachePolicy.revalidatedHeaders(
+                stored,
                 headers("Cache-Control", "max-age=9", "Content-Length", "0", "Connection", "X-Hop", "X-Hop", "1"));
-        assertThat(renewed.getFirst("Cache-Control")).isEqualTo("max-age=9");
-        assertThat(renewed.getFirst("Content-Length")).isEqualTo("5");
-        assertThat(renewed.headerNames()).containsExactlyInAnyOrder("ETag", "Content-Length", "Cache-Control");
+        assertThat(updated.getFirst("Cache-Control")).isEqualTo("max-age=9");
+        assertThat(updated.getFirst("Content-Length")).isEqualTo("5");
+        assertThat(updated.headerNames()).containsExactlyInAnyOrder("ETag", "Content-Length", "Cache-Control");
     }
 
     @Provide
@@ -164,49 +164,49 @@ class CachePolicyTest {
     }
 
     @Property
-    void neverGivesUnaskedWhatMayNotBe(@ForAll("controls") String control, @ForAll @IntRange(max = 200) int age) {
+    void neverSkipsRequiredRevalidation(@ForAll("controls") String control, @ForAll @IntRange(max = 200) int age) {
         Optional<Freshness> freshness = freshness(control);
         if (control.contains("private") || control.contains("no-store")) {
             assertThat(freshness).isEmpty();
             return;
         }
-        freshness.ifPresent(known -> {
-            Use use = known.use(Duration.ofSeconds(age), CacheControl.NONE, HOUR);
+        freshness.ifPresent(cached -> {
+            Usability usability = cached.usability(Duration.ofSeconds(age), CacheControl.NONE, HOUR);
             if (control.contains("no-cache") || (control.contains("must-revalidate") && age >= 60)) {
-                assertThat(use).isEqualTo(Use.IF_VALIDATED);
+                assertThat(usability).isEqualTo(Usability.MUST_REVALIDATE);
             }
             if (control.contains("s-maxage") && age >= 30) {
-                assertThat(use).isNotEqualTo(Use.FRESH);
+                assertThat(usability).isNotEqualTo(Usability.FRESH);
             }
         });
     }
 
-    /** An exception would cost the user an answer that has come. */
+    /** An exception would fail a request whose response has already arrived. */
     @Property(tries = 300)
-    void decidesOnWhateverNodesSend(@ForAll String text, @ForAll long number) {
+    void handlesArbitraryResponseHeaders(@ForAll String text, @ForAll long number) {
         for (String value : List.of(text, Long.toString(number), "public, max-age=" + number)) {
-            HttpHeaders answer = headers("Cache-Control", "public, " + value, "ETag", value, "Age", value);
+            HttpHeaders response = headers("Cache-Control", "public, " + value, "ETag", value, "Age", value);
             List.of("Date", "Expires", "Last-Modified", "Vary", "Content-Encoding", "Connection")
-                    .forEach(name -> answer.add(name, value));
-            CachePolicy.freshness(headers(), 200, CachePolicy.renewed(answer, answer), NOW)
-                    .ifPresent(known -> known.use(CachePolicy.age(answer), CacheControl.of(List.of(value)), HOUR));
-            assertThat(CachePolicy.age(answer).toNanos()).isNotNegative();
+                    .forEach(name -> response.add(name, value));
+            CachePolicy.freshness(headers(), 200, CachePolicy.revalidatedHeaders(response, response), NOW)
+                    .ifPresent(cached ->
+                            cached.usability(CachePolicy.age(response), CacheControl.of(List.of(value)), HOUR));
+            assertThat(CachePolicy.age(response).toNanos()).isNotNegative();
         }
     }
 
     @Test
-    void whatIsCompressedGoesOnlyToThoseWhoAskedForIt() {
-        assertThat(CachePolicy.variesBy(headers("Content-Encoding", "gzip"))).containsExactly("accept-encoding");
-        assertThat(CachePolicy.variesBy(headers("Content-Encoding", "gzip", "Vary", "X-A , Accept")))
+    void compressedResponseVariesByAcceptEncoding() {
+        assertThat(CachePolicy.varyHeaders(headers("Content-Encoding", "gzip"))).containsExactly("accept-encoding");
+        assertThat(CachePolicy.varyHeaders(headers("Content-Encoding", "gzip", "Vary", "X-A , Accept")))
                 .containsExactly("x-a", "accept");
     }
 
-    /** An answer never becomes better with time. */
     @Property
-    void onlyAges(@ForAll("controls") String control, @ForAll @IntRange(max = 9999) int age) {
+    void usabilityNeverImprovesWithAge(@ForAll("controls") String control, @ForAll @IntRange(max = 9999) int age) {
         freshness(control)
-                .ifPresent(known -> assertThat(known.use(Duration.ofSeconds(age + 1), CacheControl.NONE, HOUR))
-                        .isGreaterThanOrEqualTo(known.use(Duration.ofSeconds(age), CacheControl.NONE, HOUR)));
+                .ifPresent(cached -> assertThat(cached.usability(Duration.ofSeconds(age + 1), CacheControl.NONE, HOUR))
+                        .isGreaterThanOrEqualTo(cached.usability(Duration.ofSeconds(age), CacheControl.NONE, HOUR)));
     }
 
     private static Optional<Long> lifetimeSeconds(String... response) {

@@ -12,15 +12,15 @@ class ForwardedForTest {
 
     private static final TrustedAddresses TRUSTED = new TrustedAddresses("setting", List.of("10.0.0.0/8", "fd00::/8"));
 
-    private static String way(String peer, List<String> xForwardedFor, List<String> forwarded) {
+    private static String chain(String peer, List<String> xForwardedFor, List<String> forwarded) {
         return ForwardedFor.of(InetAddress.ofLiteral(peer), xForwardedFor, forwarded, TRUSTED)
-                .list();
+                .toXForwardedFor();
     }
 
     @Test
-    void believesOnlyTrustedPeers() {
-        assertThat(way("9.9.9.9", List.of("10.0.0.1"), List.of())).isEqualTo("9.9.9.9");
-        assertThat(way("10.0.0.1", List.of("9.9.9.9"), List.of())).isEqualTo("9.9.9.9, 10.0.0.1");
+    void usesHeadersOnlyFromTrustedPeers() {
+        assertThat(chain("9.9.9.9", List.of("10.0.0.1"), List.of())).isEqualTo("9.9.9.9");
+        assertThat(chain("10.0.0.1", List.of("9.9.9.9"), List.of())).isEqualTo("9.9.9.9, 10.0.0.1");
     }
 
     @ParameterizedTest
@@ -34,8 +34,8 @@ class ForwardedForTest {
                 "9.9.9.9, unknown           | 10.0.0.1",
                 "9.9.9.9,                   | 10.0.0.1",
             })
-    void beginsWithTheFirstThatIsNotTrusted(String claimed, String expected) {
-        assertThat(way("10.0.0.1", List.of(claimed), List.of("for=6.6.6.6"))).isEqualTo(expected);
+    void startsChainAtNearestUntrustedAddress(String reported, String expected) {
+        assertThat(chain("10.0.0.1", List.of(reported), List.of("for=6.6.6.6"))).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class ForwardedForTest {
                 "for=9.9.9.9;host=\"x                  | 10.0.0.1",
                 "for=_hidden                           | 10.0.0.1",
             })
-    void readsRfc7239WhereNothingElseIsSaid(String forwarded, String expected) {
-        assertThat(way("10.0.0.1", List.of(), List.of(forwarded))).isEqualTo(expected);
+    void fallsBackToForwardedHeader(String forwarded, String expected) {
+        assertThat(chain("10.0.0.1", List.of(), List.of(forwarded))).isEqualTo(expected);
     }
 }

@@ -13,18 +13,18 @@ import org.springframework.http.MediaType;
 
 class ControlPortTest {
 
-    private static final UpstreamForTests REGION =
-            UpstreamForTests.answering(exchange -> UpstreamForTests.json(exchange, 200, "{}"));
+    private static final FakeUpstream REGION =
+            FakeUpstream.withHandler(exchange -> FakeUpstream.json(exchange, 200, "{}"));
 
-    private static ControlPlaneForTests plane;
+    private static ControlPlaneFixture plane;
 
     @BeforeAll
     static void start() {
-        plane = ControlPlaneForTests.start(
+        plane = ControlPlaneFixture.start(
                 new InMemoryClusterStateStore(InstantSource.system()),
-                new ActivityForTests(),
+                new FakeNodeActivity(),
                 "--holdfast.services.region=" + REGION.address(),
-                "--holdfast.services.health=" + UpstreamForTests.refusing());
+                "--holdfast.services.health=" + FakeUpstream.unusedAddress());
     }
 
     @AfterAll
@@ -39,10 +39,10 @@ class ControlPortTest {
     }
 
     @Test
-    void tellsProbesWhetherItIsAliveAndReadyWithoutToken() {
+    void servesHealthProbesWithoutToken() {
         for (String path :
                 new String[] {"/actuator/health", "/actuator/health/liveness", "/actuator/health/readiness"}) {
-            plane.stranger()
+            plane.anonymousClient()
                     .get()
                     .uri(path)
                     .exchange()
@@ -55,14 +55,14 @@ class ControlPortTest {
     }
 
     @Test
-    void showsMetricsToReadersOnly() {
-        plane.stranger()
+    void requiresReadScopeForMetrics() {
+        plane.anonymousClient()
                 .get()
                 .uri("/actuator/prometheus")
                 .exchange()
                 .expectStatus()
                 .isUnauthorized();
-        plane.caller("read")
+        plane.clientWithScope("read")
                 .get()
                 .uri("/actuator/prometheus")
                 .exchange()
@@ -71,8 +71,8 @@ class ControlPortTest {
     }
 
     @Test
-    void asksForATokenWithAProblem() {
-        plane.stranger()
+    void returnsProblemWhenTokenIsMissing() {
+        plane.anonymousClient()
                 .get()
                 .uri("/api/v1/status")
                 .exchange()
@@ -92,8 +92,8 @@ class ControlPortTest {
     }
 
     @Test
-    void answersWhetherThereIsAStreamWithoutBeginningOne() {
-        plane.caller("read")
+    void respondsToHeadWithoutStartingStream() {
+        plane.clientWithScope("read")
                 .head()
                 .uri("/api/v1/status/stream")
                 .exchange()
@@ -107,7 +107,7 @@ class ControlPortTest {
 
     @Test
     void describesAllServicesWithoutContactingThem() {
-        plane.stranger()
+        plane.anonymousClient()
                 .mutate()
                 .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(1 << 20))
                 .build()
@@ -131,19 +131,24 @@ class ControlPortTest {
                 .isEqualTo("string")
                 .jsonPath("$.components.securitySchemes.bearer.scheme")
                 .isEqualTo("bearer");
-        assertThat(REGION.asked()).isEmpty();
+        assertThat(REGION.requests()).isEmpty();
     }
 
     @Test
-    void servesTheSwaggerUiFromItself() {
-        plane.stranger().get().uri("/swagger-ui.html").exchange().expectStatus().is3xxRedirection();
+    void servesBundledSwaggerUi() {
+        plane.anonymousClient()
+                .get()
+                .uri("/swagger-ui.html")
+                .exchange()
+                .expectStatus()
+                .is3xxRedirection();
         for (String path : List.of(
                 "/swagger-ui/index.html", "/swagger-ui/swagger-ui-bundle.js", "/swagger-ui/swagger-initializer.js")) {
             String body = text(path);
             assertThat(body).as(path).isNotEmpty();
         }
         assertThat(text("/swagger-ui/swagger-initializer.js")).contains("/v3/api-docs/gateway-service/swagger-config");
-        plane.stranger()
+        plane.anonymousClient()
                 .get()
                 .uri("/v3/api-docs/gateway-service/swagger-config")
                 .exchange()
@@ -153,8 +158,8 @@ class ControlPortTest {
     }
 
     @Test
-    void servesAStatusPageThatNeedsNothingFromElsewhere() {
-        plane.stranger()
+    void servesSelfContainedStatusPage() {
+        plane.anonymousClient()
                 .get()
                 .uri("/")
                 .accept(MediaType.TEXT_HTML)
@@ -183,7 +188,7 @@ class ControlPortTest {
     }
 
     private static String text(String path) {
-        return String.valueOf(plane.stranger()
+        return String.valueOf(plane.anonymousClient()
                 .get()
                 .uri(path)
                 .exchange()

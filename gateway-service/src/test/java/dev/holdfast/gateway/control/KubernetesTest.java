@@ -9,12 +9,12 @@ class KubernetesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/actuator/health", "/v3/api-docs", "/swagger-ui/x"})
-    void letsNobodyInByAHeaderThatOnlyProxiesMaySend(String prefix) {
-        try (ControlPlaneForTests plane = ControlPlaneForTests.start(
+    void forwardedPrefixHeaderDoesNotBypassAuthentication(String prefix) {
+        try (ControlPlaneFixture plane = ControlPlaneFixture.start(
                 new InMemoryClusterStateStore(InstantSource.system()),
-                new ActivityForTests(),
+                new FakeNodeActivity(),
                 "--spring.main.cloud-platform=kubernetes")) {
-            plane.stranger()
+            plane.anonymousClient()
                     .get()
                     .uri("/api/v1/status")
                     .header("X-Forwarded-Prefix", prefix)

@@ -26,7 +26,7 @@ import org.springframework.mock.web.server.MockServerWebExchange;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** When a fault ends, whatever this gateway's clocks say and whoever it hears from. */
+/** Tests that a fault expires regardless of the gateway's clocks and of state updates. */
 class FaultInjectionTest {
 
     private static final ClusterId SHOP = new ClusterId("shop");
@@ -42,16 +42,15 @@ class FaultInjectionTest {
             new SimpleMeterRegistry());
 
     private static ClusterState state(int percent) {
-        ClusterSettings settings = ClusterSettings.DEFAULT
-                .change()
+        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
                 .routes(List.of(new Route("*", "/")))
                 .drainTimeout(Duration.ZERO)
                 .build();
         Fault fault = new Fault(Optional.empty(), Optional.of(503), percent, NOON, NOON.plus(LENGTH), "me");
-        ClusterState.Members members = ClusterState.Members.of(
+        ClusterState.ClusterSnapshot snapshot = ClusterState.ClusterSnapshot.of(
                         new Cluster(SHOP, settings, new Revision(1)), List.of(), List.of(), Optional.empty())
                 .withTraffic(Optional.of(ClusterTraffic.none(SHOP).withFault(Optional.of(fault))));
-        return new ClusterState(new Revision(2), List.of(), Map.of(SHOP, members));
+        return new ClusterState(new Revision(2), List.of(), Map.of(SHOP, snapshot));
     }
 
     private boolean isAborted() {
@@ -62,12 +61,12 @@ class FaultInjectionTest {
         return HttpStatusCode.valueOf(503).equals(exchange.getResponse().getStatusCode());
     }
 
-    private void passes(Duration time) {
+    private void advanceClock(Duration time) {
         nano += time.toNanos();
     }
 
     @Test
-    void endsAtItsTime() {
+    void expiresAtDeadline() {
         faults.accept(state(100));
         wall = NOON.plus(LENGTH).minusMillis(1);
         assertThat(isAborted()).isTrue();
@@ -76,20 +75,20 @@ class FaultInjectionTest {
     }
 
     @Test
-    void endsAfterItsLengthWhereTheWallClockIsFarBehind() {
+    void expiresAfterDurationWhenWallClockIsBehind() {
         wall = NOON.minus(Duration.ofDays(1));
         faults.accept(state(100));
-        passes(LENGTH.minusMillis(1));
+        advanceClock(LENGTH.minusMillis(1));
         faults.accept(state(100));
         assertThat(isAborted()).isTrue();
-        passes(Duration.ofMillis(1));
+        advanceClock(Duration.ofMillis(1));
         assertThat(isAborted()).isFalse();
         faults.accept(state(100));
         assertThat(isAborted()).isFalse();
     }
 
     @Test
-    void meetsTheOrderedShare() {
+    void abortsConfiguredPercentage() {
         faults.accept(state(10));
         int aborted = 0;
         for (percentile = 0; percentile < 100; percentile++) {
@@ -99,7 +98,7 @@ class FaultInjectionTest {
     }
 
     @Test
-    void endsWithItsOrder() {
+    void stopsWhenFaultIsRemoved() {
         faults.accept(state(100));
         faults.accept(ClusterState.EMPTY);
         assertThat(isAborted()).isFalse();

@@ -37,11 +37,11 @@ class AddressWatcherTest {
     @ValueSource(strings = {"HTTP11", "H2C"})
     void followsChangedRecordAndSurvivesDnsOutage(HttpProtocol protocol) throws Exception {
         GatewaySettings settings = new Binder().bindOrCreate("holdfast.gateway", GatewaySettings.class);
-        KeptConnections connections = new KeptConnections(settings, new Resolvers());
+        ConnectionPool pool = new ConnectionPool(settings, new Resolvers());
         DisposableServer old = serve("127.0.0.1", 0, protocol);
         DisposableServer moved = serve("127.0.0.2", old.port(), protocol);
         try {
-            HttpClient client = connections.forRepeatable().protocol(protocol);
+            HttpClient client = pool.forRetryable().protocol(protocol);
             Callable<String> get = () -> client.get()
                     .uri("http://app.test:" + old.port())
                     .responseContent()
@@ -58,7 +58,7 @@ class AddressWatcherTest {
             record = "127.0.0.2";
             await().atMost(Duration.ofSeconds(10)).until(get, "127.0.0.2"::equals);
         } finally {
-            connections.stop();
+            pool.stop();
             old.disposeNow();
             moved.disposeNow();
         }

@@ -26,7 +26,7 @@ class RequestTargetTest {
                 "http://[::1]:8080/x http://[::1]:8080/x",
                 "* *"
             })
-    void encodesWhatNoUriMayHold(String received, String encoded) {
+    void encodesCharactersInvalidInUri(String received, String encoded) {
         assertThat(RequestTarget.encoded(received)).isEqualTo(encoded);
     }
 
@@ -36,13 +36,13 @@ class RequestTargetTest {
     }
 
     @Test
-    void leavesAUriAsItIs() {
+    void leavesValidUriUnchanged() {
         String uri = "/a%2Fb/%C3%BC;v=1/~x?q=%20x&r=a+b/?:@!$'()*,[]";
         assertThat(RequestTarget.encoded(uri)).isSameAs(uri);
     }
 
     @Property(tries = 2000)
-    void makesAUriOfWhateverComes(@ForAll @CharRange(from = '\u0000', to = '\u00ff') String received) {
+    void producesValidUriFromAnyInput(@ForAll @CharRange(from = '\u0000', to = '\u00ff') String received) {
         String encoded = RequestTarget.encoded("/" + received);
         assertThatCode(() -> new URI("http://host" + encoded)).doesNotThrowAnyException();
         assertThat(RequestTarget.encoded(encoded)).isEqualTo(encoded);

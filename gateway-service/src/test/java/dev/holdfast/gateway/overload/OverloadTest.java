@@ -2,7 +2,7 @@ package dev.holdfast.gateway.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.gateway.overload.Admission.Answer;
+import dev.holdfast.gateway.overload.AdmissionController.Decision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Limits;
 import dev.holdfast.model.topology.Priority;
@@ -21,51 +21,51 @@ class OverloadTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 50})
-    void refusesNobodyAtHalfTheLoad(int workers) {
-        QueueingCluster cluster = new QueueingCluster(workers, SEED);
-        assertThat(cluster.run(300, 0.5, 0.5).allRefused()).isZero();
+    void rejectsNothingAtHalfLoad(int workers) {
+        SimulatedCluster cluster = new SimulatedCluster(workers, SEED);
+        assertThat(cluster.run(300, 0.5, 0.5).totalRejected()).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {4, 50})
-    void answersAsManyAsItCanAtTwiceTheLoadAndSoon(int workers) {
-        QueueingCluster cluster = new QueueingCluster(workers, SEED);
+    void maintainsGoodputAndLatencyAtDoubleLoad(int workers) {
+        SimulatedCluster cluster = new SimulatedCluster(workers, SEED);
         cluster.run(10, 0.5, 1);
-        cluster.run(5, 2, 1); // Finds the limit, and ends what had been let in before.
-        QueueingCluster.Outcome overloaded = cluster.run(60, 2, 1);
+        cluster.run(5, 2, 1); // Finds the limit and drains the requests that were admitted earlier.
+        SimulatedCluster.Outcome overloaded = cluster.run(60, 2, 1);
         assertThat(overloaded.goodput()).isGreaterThan(0.95);
-        // Without a limit it would be a minute in the end.
+        // Without a limit, latency would eventually reach a minute.
         assertThat(overloaded.meanMillis()).isLessThan(100);
-        assertThat(cluster.run(60, 0.5, 1).allRefused()).isLessThan(workers);
-        assertThat(cluster.run(60, 0.5, 1).allRefused()).isZero();
+        assertThat(cluster.run(60, 0.5, 1).totalRejected()).isLessThan(workers);
+        assertThat(cluster.run(60, 0.5, 1).totalRejected()).isZero();
     }
 
     @Test
-    void refusesLowPrioritiesFirst() {
-        QueueingCluster cluster = new QueueingCluster(50, SEED);
+    void rejectsLowPrioritiesFirst() {
+        SimulatedCluster cluster = new SimulatedCluster(50, SEED);
         cluster.run(10, 0.5, 0.4);
         cluster.run(5, 2, 0.4);
-        QueueingCluster.Outcome overloaded = cluster.run(60, 2, 0.4);
+        SimulatedCluster.Outcome overloaded = cluster.run(60, 2, 0.4);
         assertThat(overloaded.goodput()).isGreaterThan(0.95);
-        assertThat(overloaded.refused(Priority.HIGH)).isLessThan(overloaded.answered(Priority.HIGH) / 100);
-        assertThat(overloaded.refused(Priority.LOW)).isPositive();
+        assertThat(overloaded.rejected(Priority.HIGH)).isLessThan(overloaded.completed(Priority.HIGH) / 100);
+        assertThat(overloaded.rejected(Priority.LOW)).isPositive();
     }
 
-    /** At a hundred times, those that are let in end together, as when each waits for a timeout, and then none does for a second. */
+    /** At 100 times the latency, admitted requests end together, as with timeouts, and then none ends for a second. */
     @ParameterizedTest
     @ValueSource(ints = {10, 100})
-    void findsOutSoonThatAClusterHasOnlyBecomeSlower(int times) {
-        QueueingCluster cluster = new QueueingCluster(100_000, SEED);
-        double load = 1000.0 / 100_000 / 100; // 1000 requests a second that never wait for one another.
+    void adaptsBaselineWhenClusterSlowsWithoutQueuing(int times) {
+        SimulatedCluster cluster = new SimulatedCluster(100_000, SEED);
+        double load = 1000.0 / 100_000 / 100; // 1000 requests per second that never queue.
         cluster.run(10, load, 1);
-        cluster.becomeSlower(times);
+        cluster.slowDown(times);
         cluster.run(5, load, 1);
-        assertThat(cluster.run(60, load, 1).allRefused()).isZero();
+        assertThat(cluster.run(60, load, 1).totalRejected()).isZero();
     }
 
     @Test
-    void theLimitGoesWhenNobodyWaits() {
-        QueueingCluster cluster = new QueueingCluster(50, SEED);
+    void removesLimitWhenNoRequestIsPending() {
+        SimulatedCluster cluster = new SimulatedCluster(50, SEED);
         cluster.run(10, 0.5, 1);
         cluster.run(5, 2, 1);
         assertThat(cluster.isLimited()).isTrue();
@@ -74,8 +74,8 @@ class OverloadTest {
     }
 
     @Test
-    void findsTheLimitAlsoAfterQuietHours() {
-        QueueingCluster cluster = new QueueingCluster(50, SEED);
+    void findsLimitAfterIdlePeriod() {
+        SimulatedCluster cluster = new SimulatedCluster(50, SEED);
         cluster.run(10, 0.5, 1);
         cluster.run(600, 0.0002, 1);
         cluster.run(5, 2, 1);
@@ -83,29 +83,29 @@ class OverloadTest {
     }
 
     @Test
-    void downloadsAndWebSocketsAreNoQueue() {
-        QueueingCluster cluster = new QueueingCluster(50, SEED);
-        cluster.openForGood(1000);
+    void doesNotCountDownloadsAndWebSocketsAsQueuing() {
+        SimulatedCluster cluster = new SimulatedCluster(50, SEED);
+        cluster.openEndlessStreams(1000);
         cluster.run(10, 0.5, 1);
         cluster.run(5, 2, 1);
         assertThat(cluster.run(60, 2, 1).goodput()).isGreaterThan(0.95);
     }
 
     @Test
-    void letsNoMoreInAtOnceThanDeclaredHoweverManyAsk() throws InterruptedException {
+    void enforcesConfiguredLimitUnderContention() throws InterruptedException {
         Limits limits = new Limits(Optional.empty(), Optional.of(5), false);
-        Admission admission = new Admission(new ClusterId("c"), 0);
-        AtomicInteger inside = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AdmissionController admission = new AdmissionController(new ClusterId("c"), 0);
+        AtomicInteger inFlight = new AtomicInteger();
+        AtomicInteger peak = new AtomicInteger();
         CountDownLatch done = new CountDownLatch(16);
         try (ExecutorService threads = Executors.newFixedThreadPool(16)) {
             for (int i = 0; i < 16; i++) {
                 threads.execute(() -> {
                     for (int j = 0; j < 10_000; j++) {
-                        if (admission.begin(limits, Priority.NORMAL, Priority.NORMAL) == Answer.ADMITTED) {
-                            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                            inside.decrementAndGet();
-                            admission.ended();
+                        if (admission.tryAdmit(limits, Priority.NORMAL, Priority.NORMAL) == Decision.ADMITTED) {
+                            peak.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
+                            inFlight.decrementAndGet();
+                            admission.release();
                         }
                     }
                     done.countDown();
@@ -113,16 +113,16 @@ class OverloadTest {
             }
             done.await();
         }
-        assertThat(most.get()).isBetween(1, 5);
+        assertThat(peak.get()).isBetween(1, 5);
         for (int i = 0; i < 5; i++) {
-            assertThat(admission.begin(limits, Priority.NORMAL, Priority.NORMAL))
-                    .isEqualTo(Answer.ADMITTED);
+            assertThat(admission.tryAdmit(limits, Priority.NORMAL, Priority.NORMAL))
+                    .isEqualTo(Decision.ADMITTED);
         }
-        assertThat(admission.begin(limits, Priority.NORMAL, Priority.NORMAL)).isEqualTo(Answer.LIMIT_REACHED);
+        assertThat(admission.tryAdmit(limits, Priority.NORMAL, Priority.NORMAL)).isEqualTo(Decision.LIMIT_REACHED);
     }
 
     @Test
-    void keepsRoomForHigherPrioritiesOnlyWhereThereAreSome() {
+    void reservesCapacityOnlyIfHigherPrioritiesExist() {
         Limits limits = new Limits(Optional.empty(), Optional.of(100), false);
         assertThat(admitted(limits, Priority.LOW, Priority.LOW)).isEqualTo(100);
         assertThat(admitted(limits, Priority.NORMAL, Priority.HIGH)).isEqualTo(75);
@@ -131,10 +131,10 @@ class OverloadTest {
                 .isEqualTo(1);
     }
 
-    private static int admitted(Limits limits, Priority own, Priority highest) {
-        Admission admission = new Admission(new ClusterId("c"), 0);
+    private static int admitted(Limits limits, Priority priority, Priority highest) {
+        AdmissionController admission = new AdmissionController(new ClusterId("c"), 0);
         int admitted = 0;
-        while (admission.begin(limits, own, highest) == Answer.ADMITTED) {
+        while (admission.tryAdmit(limits, priority, highest) == Decision.ADMITTED) {
             admitted++;
         }
         return admitted;

@@ -21,7 +21,7 @@ class RateLimitTest {
     private static final Route ROUTE = new Route("*", "/");
     private static final RateLimit TEN_A_SECOND = limit(10, 20);
 
-    // The clock of the JVM may wrap around.
+    // The JVM's monotonic clock may wrap around.
     private final AtomicLong nanos =
             new AtomicLong(Long.MAX_VALUE - Duration.ofSeconds(1).toNanos());
 
@@ -30,29 +30,29 @@ class RateLimitTest {
     }
 
     @Test
-    void allowsTheBurstAndThenItsShareOfTheTime() {
-        Allowance allowance = new Allowance(TEN_A_SECOND, nanos.get());
+    void allowsBurstAndThenSteadyRate() {
+        RateLimitBucket bucket = new RateLimitBucket(TEN_A_SECOND, nanos.get());
         for (int i = 0; i < 20; i++) {
-            assertThat(allowance.take(nanos.get())).isZero();
+            assertThat(bucket.tryAcquire(nanos.get())).isZero();
         }
-        long wait = allowance.take(nanos.get());
+        long wait = bucket.tryAcquire(nanos.get());
         assertThat(wait).isEqualTo(Duration.ofMillis(100).toNanos());
-        assertThat(allowance.take(nanos.get() + wait - 1)).isEqualTo(1);
-        assertThat(allowance.take(nanos.get() + wait)).isZero();
-        assertThat(allowance.take(nanos.get() + wait)).isPositive();
+        assertThat(bucket.tryAcquire(nanos.get() + wait - 1)).isEqualTo(1);
+        assertThat(bucket.tryAcquire(nanos.get() + wait)).isZero();
+        assertThat(bucket.tryAcquire(nanos.get() + wait)).isPositive();
     }
 
     @Property(tries = 300)
-    void neverAllowsMoreThanTheBurstAndTheRateInAnyTime(
+    void neverExceedsBurstPlusRateInAnyInterval(
             @ForAll @IntRange(min = 1, max = 50) int requests,
             @ForAll @IntRange(min = 1, max = 50) int burst,
             @ForAll @Size(max = 200) List<@IntRange(max = 200) Integer> pauses) {
-        Allowance allowance = new Allowance(limit(requests, burst), 0);
+        RateLimitBucket bucket = new RateLimitBucket(limit(requests, burst), 0);
         List<Long> allowed = new ArrayList<>();
         long now = 0;
         for (int millis : pauses) {
             now += Duration.ofMillis(millis).toNanos();
-            if (allowance.take(now) == 0) {
+            if (bucket.tryAcquire(now) == 0) {
                 allowed.add(now);
             }
         }
@@ -65,30 +65,32 @@ class RateLimitTest {
     }
 
     @Test
-    void countsEachClientAndRouteByItself() {
-        ClientRates rates = new ClientRates(nanos::get);
+    void limitsEachClientAndRouteSeparately() {
+        ClientRateLimiter limiter = new ClientRateLimiter(nanos::get);
         RateLimit once = limit(1, 1);
-        assertThat(rates.take(ROUTE, once, "a")).isZero();
-        assertThat(rates.take(ROUTE, once, "a")).isEqualTo(Duration.ofSeconds(1));
-        assertThat(rates.take(ROUTE, once, "b")).isZero();
-        assertThat(rates.take(new Route("*", "/other"), once, "a")).isZero();
+        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isZero();
+        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isEqualTo(Duration.ofSeconds(1));
+        assertThat(limiter.tryAcquire(ROUTE, once, "b")).isZero();
+        assertThat(limiter.tryAcquire(new Route("*", "/other"), once, "a")).isZero();
         nanos.addAndGet(Duration.ofSeconds(2).toNanos());
-        assertThat(rates.take(ROUTE, once, "a")).isZero();
+        assertThat(limiter.tryAcquire(ROUTE, once, "a")).isZero();
     }
 
     @Test
-    void takesANetworkOfIpv6ForOneClient() {
+    void treatsIpv6NetworkAsOneClient() {
         assertThat(network("2001:db8:1:2::1")).isEqualTo(network("2001:db8:1:2:ffff::9"));
         assertThat(network("2001:db8:1:2::1")).isNotEqualTo(network("2001:db8:1:3::1"));
         assertThat(network("192.0.2.1")).isNotEqualTo(network("192.0.2.2"));
     }
 
     private static String network(String address) {
-        return Clients.network(InetAddress.ofLiteral(address));
+        return ClientKeys.network(InetAddress.ofLiteral(address));
     }
 
     @Test
-    void keepsNoLongNames() {
-        assertThat(Clients.bounded("x".repeat(10_000))).hasSize(64).isNotEqualTo(Clients.bounded("x".repeat(10_001)));
+    void hashesLongKeys() {
+        assertThat(ClientKeys.bounded("x".repeat(10_000)))
+                .hasSize(64)
+                .isNotEqualTo(ClientKeys.bounded("x".repeat(10_001)));
     }
 }

@@ -25,40 +25,40 @@ class RetryTest {
     private final RetryBudget budget = new RetryBudget(nanos::get);
 
     @Test
-    void allowsItsShareOfTheRequestsPlusTheMinimum() {
+    void allowsPercentageOfRequestsPlusMinimum() {
         for (int i = 0; i < 100; i++) {
-            budget.countRequest();
+            budget.recordRequest();
         }
         for (int i = 0; i < 50; i++) {
-            assertThat(budget.tryTake(retries(20, 3))).isTrue();
+            assertThat(budget.tryAcquire(retries(20, 3))).isTrue();
         }
-        assertThat(budget.tryTake(retries(20, 3))).isFalse();
+        assertThat(budget.tryAcquire(retries(20, 3))).isFalse();
     }
 
     @Test
-    void isWholeAgainAfterTheWindow() {
+    void refillsBudgetAfterWindow() {
         for (int i = 0; i < 30; i++) {
-            assertThat(budget.tryTake(retries(0, 3))).isTrue();
+            assertThat(budget.tryAcquire(retries(0, 3))).isTrue();
         }
-        assertThat(budget.tryTake(retries(0, 3))).isFalse();
+        assertThat(budget.tryAcquire(retries(0, 3))).isFalse();
         nanos.addAndGet(Duration.ofSeconds(9).toNanos());
-        assertThat(budget.tryTake(retries(0, 3))).isFalse();
-        // The clock of the JVM may wrap around; the budget doesn't mind.
+        assertThat(budget.tryAcquire(retries(0, 3))).isFalse();
+        // The budget must tolerate a wraparound of the JVM's monotonic clock.
         nanos.addAndGet(Duration.ofSeconds(60).toNanos());
-        assertThat(budget.tryTake(retries(0, 3))).isTrue();
+        assertThat(budget.tryAcquire(retries(0, 3))).isTrue();
     }
 
     @Property(tries = 300)
-    void neverAllowsMoreThanTheRuleInAnyWindow(@ForAll("steps") List<Integer> steps) {
+    void neverExceedsBudgetInAnyWindow(@ForAll("steps") List<Integer> steps) {
         Retries rule = retries(20, 1);
         long requests = 0;
         long taken = 0;
-        RetryBudget own = new RetryBudget(nanos::get);
+        RetryBudget freshBudget = new RetryBudget(nanos::get);
         for (int step : steps) {
             if (step == 0) {
-                own.countRequest();
+                freshBudget.recordRequest();
                 requests++;
-            } else if (own.tryTake(rule)) {
+            } else if (freshBudget.tryAcquire(rule)) {
                 taken++;
             }
         }
@@ -71,23 +71,23 @@ class RetryTest {
     }
 
     @Test
-    void aNodeThatHasAnsweredNobodyIsSilentAfterTheUsualTime() {
-        assertThat(RetryRules.silentFrom(100, 100, 20)).isEqualTo(120);
+    void nodeWithoutResponsesIsUnresponsiveAfterHedgeDelay() {
+        assertThat(RetryRules.unresponsiveFrom(100, 100, 20)).isEqualTo(120);
     }
 
     @Test
-    void aNodeThatStopsAnsweringOthersIsSilentAfterAsLongAgain() {
-        assertThat(RetryRules.silentFrom(100, 105, 20)).isEqualTo(125);
-        assertThat(RetryRules.silentFrom(100, 400, 20)).isEqualTo(700);
+    void responsesToOtherRequestsExtendHedgeDelay() {
+        assertThat(RetryRules.unresponsiveFrom(100, 105, 20)).isEqualTo(125);
+        assertThat(RetryRules.unresponsiveFrom(100, 400, 20)).isEqualTo(700);
     }
 
     @Test
-    void repeatsNothingThatMayHaveBeenDone() {
-        for (TryFailure failure : TryFailure.values()) {
-            assertThat(RetryRules.mayRetry(failure, false, false)).isEqualTo(failure.neverSent());
-            assertThat(RetryRules.mayRetry(failure, true, false)).isEqualTo(failure != TryFailure.OVERSIZED_HEAD);
-            assertThat(RetryRules.mayRetry(failure, true, true)).isFalse();
-            assertThat(RetryRules.mayRetry(failure, false, true)).isFalse();
+    void neverRetriesRequestThatCouldBeDuplicated() {
+        for (AttemptFailure failure : AttemptFailure.values()) {
+            assertThat(RetryRules.canRetry(failure, false, false)).isEqualTo(failure.wasNeverSent());
+            assertThat(RetryRules.canRetry(failure, true, false)).isEqualTo(failure != AttemptFailure.OVERSIZED_HEAD);
+            assertThat(RetryRules.canRetry(failure, true, true)).isFalse();
+            assertThat(RetryRules.canRetry(failure, false, true)).isFalse();
         }
         assertThat(List.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE")).allMatch(RetryRules::isIdempotent);
         assertThat(List.of("POST", "PATCH", "CONNECT", "get", "LOCK")).noneMatch(RetryRules::isIdempotent);

@@ -9,12 +9,12 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.Position;
+import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.SpareWork;
-import dev.holdfast.model.replication.Synchronous;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RoutingTableTest {
 
     @Test
-    void prefersTheMostExactHostAndThenTheLongestPrefix() {
+    void prefersMostSpecificHostThenLongestPrefix() {
         RoutingTable table = RoutingTable.of(
                 TestClusters.state(Map.of(
                         "any", List.of(new Route("*", "/")),
@@ -69,7 +69,7 @@ class RoutingTableTest {
         assertThat(match(table, "", "")).isEqualTo("any");
     }
 
-    /** By any of them some node can be reached. */
+    /** Some servers treat each of these paths as /login or a path below it. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -85,7 +85,7 @@ class RoutingTableTest {
                 "/;x/%3B/login;y",
                 "/login;x%2Fy"
             })
-    void noSpellingLeadsPastARoute(String path) {
+    void alternativePathEncodingsCannotBypassRoute(String path) {
         RoutingTable table = RoutingTable.of(
                 TestClusters.state(Map.of(
                         "any", List.of(new Route("*", "/")),
@@ -101,7 +101,7 @@ class RoutingTableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/login;%2Fhelp", "/login%3b%5Chelp", "/login;x=y%2Fhelp/z", "/;%2Flogin"})
-    void aPathThatNodesMayTakeForThatOfAnotherRouteHasNone(String path) {
+    void ambiguousPathMatchesNoRoute(String path) {
         RoutingTable table = RoutingTable.of(
                 TestClusters.state(Map.of(
                         "any", List.of(new Route("*", "/")),
@@ -114,7 +114,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void hasNoClusterForWhatNoRouteNames() {
+    void returnsNullWhenNoRouteMatches() {
         RoutingTable table = RoutingTable.of(
                 TestClusters.state(Map.of("shop", List.of(new Route("shop.example", "/a/b/")))), RoutingTable.EMPTY);
         assertThat(match(table, "shop.example", "/a")).isNull();
@@ -125,7 +125,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void givesARouteThatTwoClustersClaimToTheFirstById() {
+    void assignsDuplicateRouteToLowestClusterId() {
         RoutingTable table = RoutingTable.of(
                 TestClusters.state(Map.of("b", List.of(new Route("*", "/")), "a", List.of(new Route("*", "/")))),
                 RoutingTable.EMPTY);
@@ -133,7 +133,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void aDegradedNodeHasATenthOfItsWeightSoThatAllThatAreShareAsUsual() {
+    void reducesWeightOfDegradedNodeToOneTenth() {
         assertThat(weights(Set.of())).containsExactly(100, 300, 200);
         assertThat(weights(Set.of("n1"))).containsExactly(100, 30, 200);
         assertThat(weights(Set.of("n0", "n1", "n2"))).containsExactly(10, 30, 20);
@@ -161,29 +161,29 @@ class RoutingTableTest {
     }
 
     @Test
-    void leadsToTheActiveNodeOfAServiceAndToNobodyWhileANewOneIsBeingPromoted() {
-        PrimaryRecord steady = PrimaryRecord.initial(new NodeId("n1"), 1, Synchronous.NONE, Instant.EPOCH);
+    void routesToActiveNodeAndToNoneDuringPromotion() {
+        PrimaryRecord steady = PrimaryRecord.initial(new NodeId("n1"), 1, SyncQuorum.NONE, Instant.EPOCH);
         assertThat(serving(Optional.of(steady))).containsExactly("n1 healthy");
-        assertThat(serving(Optional.of(steady.in(FailoverPhase.FENCING, Instant.EPOCH, Optional.empty()))))
+        assertThat(serving(Optional.of(steady.transitionTo(FailoverPhase.FENCING, Instant.EPOCH, Optional.empty()))))
                 .containsExactly("n1 healthy");
 
-        PrimaryRecord designated = steady.with(steady.reign()
-                        .designated(new NodeId("n2"), new Position(1, Lsn.ZERO), Synchronous.NONE, Synchronous.NONE, 2))
-                .in(FailoverPhase.PROMOTING, Instant.EPOCH, Optional.empty());
+        PrimaryRecord designated = steady.with(steady.primaryState()
+                        .designate(new NodeId("n2"), new WalPosition(1, Lsn.ZERO), SyncQuorum.NONE, SyncQuorum.NONE, 2))
+                .transitionTo(FailoverPhase.PROMOTING, Instant.EPOCH, Optional.empty());
         assertThat(serving(Optional.of(designated))).isEmpty();
         assertThat(serving(Optional.of(
-                        designated.with(designated.reign().confirmed(new Position(2, Lsn.ZERO), Lsn.ZERO)))))
+                        designated.with(designated.primaryState().confirmed(new WalPosition(2, Lsn.ZERO), Lsn.ZERO)))))
                 .containsExactly("n2 unhealthy");
         assertThat(serving(Optional.empty())).isEmpty();
     }
 
-    /** Of three nodes, of which the last one is unhealthy and the one of n1 draining. */
+    /** Uses three nodes: n1 is draining and n2 is unhealthy. */
     private static List<String> serving(Optional<PrimaryRecord> record) {
         List<Node> nodes = List.of(
                 TestClusters.node("n0", "a", 1, AdminState.ENABLED),
                 TestClusters.node("n1", "a", 0, AdminState.DRAINING),
                 TestClusters.node("n2", "a", 1, AdminState.ENABLED));
-        ClusterState.Members plain = TestClusters.members(
+        ClusterState.ClusterSnapshot plain = TestClusters.members(
                 TestClusters.service(),
                 nodes,
                 nodes.stream()
@@ -191,29 +191,29 @@ class RoutingTableTest {
                                 node.id(), !node.id().value().equals("n2")))
                         .toList());
         ClusterId cluster = plain.cluster().id();
-        ClusterState.Members members = new ClusterState.Members(
+        ClusterState.ClusterSnapshot clusterSnapshot = new ClusterState.ClusterSnapshot(
                 plain.cluster(),
                 nodes,
                 plain.health(),
-                record.map(known -> new ClusterPrimary(cluster, known, Optional.empty(), new Revision(1))));
-        return new RoutedCluster(members)
+                record.map(stored -> new ClusterPrimary(cluster, stored, Optional.empty(), new Revision(1))));
+        return new RoutedCluster(clusterSnapshot)
                 .serving().stream()
                         .map(target -> target.id() + (target.healthy() ? " healthy" : " unhealthy"))
                         .toList();
     }
 
     @Test
-    void leadsToNoNodeOfARegionThatIsOffWhateverHappensElsewhere() {
+    void neverRoutesToRegionThatIsOff() {
         List<Node> nodes = List.of(
                 TestClusters.in("eu", TestClusters.node("n0", "a", 1, AdminState.ENABLED)),
                 TestClusters.in("us", TestClusters.node("n1", "a", 1, AdminState.ENABLED)),
                 TestClusters.in("us", TestClusters.node("n2", "a", 1, AdminState.ENABLED)));
-        ClusterState.Members members = TestClusters.members(
+        ClusterState.ClusterSnapshot clusterSnapshot = TestClusters.members(
                 TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT),
                 nodes,
                 List.of(TestClusters.health(nodes.getFirst().id(), true)));
-        ClusterId cluster = members.cluster().id();
-        ClusterState on = new ClusterState(new Revision(1), List.of(), Map.of(cluster, members));
+        ClusterId cluster = clusterSnapshot.cluster().id();
+        ClusterState on = new ClusterState(new Revision(1), List.of(), Map.of(cluster, clusterSnapshot));
         assertThat(servingIn(on, "eu")).containsExactly("n1", "n2");
         assertThat(servingIn(on, "us")).containsExactly("n0");
         assertThat(servingIn(on, "us/c")).containsExactly("n0");
@@ -222,29 +222,28 @@ class RoutingTableTest {
     }
 
     @Test
-    void thePrimaryOfPostgresqlTakesTheWritesAlsoWhereItIsOff() {
+    void routesToPostgresPrimaryEvenIfRegionIsOff() {
         List<Node> nodes = List.of(
                 TestClusters.in("eu", TestClusters.node("n0", "a", 1, AdminState.ENABLED)),
                 TestClusters.in("eu", TestClusters.node("n1", "a", 1, AdminState.ENABLED)));
-        ClusterSettings settings = ClusterSettings.DEFAULT
-                .change()
+        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
                 .redundancy(Redundancy.ACTIVE_PASSIVE)
                 .postgresql(Optional.of(PostgresSettings.DEFAULT))
                 .build();
         ClusterId id = new ClusterId("c");
-        PrimaryRecord record = PrimaryRecord.initial(new NodeId("n0"), 1, Synchronous.NONE, Instant.EPOCH);
-        ClusterState.Members members = ClusterState.Members.of(
+        PrimaryRecord record = PrimaryRecord.initial(new NodeId("n0"), 1, SyncQuorum.NONE, Instant.EPOCH);
+        ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
                 new Cluster(id, settings, Revision.NONE),
                 nodes,
                 nodes.stream().map(node -> TestClusters.health(node.id(), true)).toList(),
                 Optional.of(new ClusterPrimary(id, record, Optional.empty(), Revision.NONE)));
-        assertThat(servingIn(new ClusterState(new Revision(1), List.of(), Map.of(id, members)), "eu"))
+        assertThat(servingIn(new ClusterState(new Revision(1), List.of(), Map.of(id, clusterSnapshot)), "eu"))
                 .containsExactly("n0");
     }
 
     private static List<String> servingIn(ClusterState state, String... off) {
-        RegionsOff controls =
-                RegionsOff.ofAll(Arrays.stream(off).map(RoutingControlId::new).toList());
+        DisabledRegions controls = DisabledRegions.ofAll(
+                Arrays.stream(off).map(RoutingControlId::new).toList());
         RoutingTable table = RoutingTable.of(
                 new ClusterState(state.revision(), state.regions(), state.clusters(), Optional.empty(), controls),
                 RoutingTable.EMPTY);
@@ -256,10 +255,10 @@ class RoutingTableTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void leadsToASpareOnlyWhileItIsActive(boolean byWebhook) {
+    void routesToSpareOnlyWhileActive(boolean byWebhook) {
         ClusterSettings plain = TestClusters.withSpares();
         ClusterSettings settings = byWebhook
-                ? plain.change().webhook(TestClusters.service().webhook()).build()
+                ? plain.toBuilder().webhook(TestClusters.service().webhook()).build()
                 : plain;
         assertThat(servingWith(settings, Optional.empty())).containsExactly("n0");
         ClusterId cluster = new ClusterId("c");
@@ -274,7 +273,7 @@ class RoutingTableTest {
                                         new NodeId("n1"), Instant.EPOCH, Optional.empty())),
                                 0,
                                 Optional.empty(),
-                                SpareWork.NONE,
+                                PendingSpareWork.NONE,
                                 new Revision(1)))))
                 .containsExactly("n0", "n1");
     }
@@ -284,7 +283,7 @@ class RoutingTableTest {
                 TestClusters.node("n0", "a", 1, AdminState.ENABLED),
                 TestClusters.spare("n1"),
                 TestClusters.spare("n2"));
-        ClusterState.Members plain = TestClusters.members(
+        ClusterState.ClusterSnapshot plain = TestClusters.members(
                 settings,
                 nodes,
                 nodes.stream().map(node -> TestClusters.health(node.id(), true)).toList());
@@ -293,9 +292,9 @@ class RoutingTableTest {
     }
 
     @Test
-    void keepsWhatHasNotChanged() {
+    void reusesUnchangedClusters() {
         ClusterState before = TestClusters.state(Map.of("a", List.of(new Route("*", "/a"))));
-        Map<ClusterId, ClusterState.Members> more = new HashMap<>(before.clusters());
+        Map<ClusterId, ClusterState.ClusterSnapshot> more = new HashMap<>(before.clusters());
         more.putAll(
                 TestClusters.state(Map.of("b", List.of(new Route("*", "/b")))).clusters());
         RoutingTable first = RoutingTable.of(before, RoutingTable.EMPTY);
@@ -306,7 +305,7 @@ class RoutingTableTest {
     }
 
     @Test
-    void knowsTheClusterOfEachNodeWhateverHasChanged() {
+    void updatesClusterOfNodeAfterChanges() {
         Node small = TestClusters.node("n0", "a", 1, AdminState.ENABLED);
         Node large = TestClusters.node("n0", "a", 2, AdminState.ENABLED);
         Node other = TestClusters.node("n1", "a", 1, AdminState.ENABLED);
@@ -323,20 +322,23 @@ class RoutingTableTest {
     }
 
     private static ClusterState with(long revision, List<Node> nodes) {
-        ClusterState.Members members =
+        ClusterState.ClusterSnapshot clusterSnapshot =
                 TestClusters.members(TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT), nodes, List.of());
         return new ClusterState(
-                new Revision(revision), List.of(), Map.of(members.cluster().id(), members));
+                new Revision(revision),
+                List.of(),
+                Map.of(clusterSnapshot.cluster().id(), clusterSnapshot));
     }
 
     @Property(tries = 300)
-    void agreesWithASearchThroughAllRoutes(@ForAll("routes") List<Route> routes, @ForAll("routes") List<Route> asked) {
+    void matchesLinearSearchOverAllRoutes(
+            @ForAll("routes") List<Route> routes, @ForAll("routes") List<Route> requests) {
         Map<String, List<Route>> clusters = new HashMap<>();
         for (int i = 0; i < routes.size(); i++) {
             clusters.put("c%03d".formatted(i), List.of(routes.get(i)));
         }
         RoutingTable table = RoutingTable.of(TestClusters.state(clusters), RoutingTable.EMPTY);
-        for (Route request : asked) {
+        for (Route request : requests) {
             String host = request.host().replace("*", "z");
             assertThat(match(table, host, request.pathPrefix())).isEqualTo(search(routes, host, request.pathPrefix()));
         }

@@ -34,8 +34,7 @@ public final class TestClusters {
     private TestClusters() {}
 
     public static ClusterSettings settings(Balancing balancing, Ejection ejection, Route... routes) {
-        return ClusterSettings.DEFAULT
-                .change()
+        return ClusterSettings.DEFAULT.toBuilder()
                 .routes(List.of(routes))
                 .balancing(balancing)
                 .ejection(ejection)
@@ -43,10 +42,10 @@ public final class TestClusters {
                 .build();
     }
 
-    /** An active-passive cluster that is driven by webhooks. */
+    /** Returns the settings of an active-passive cluster that is managed by webhooks. */
     public static ClusterSettings service() {
         ClusterSettings plain = settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/"));
-        return plain.change()
+        return plain.toBuilder()
                 .redundancy(Redundancy.ACTIVE_PASSIVE)
                 .webhook(Optional.of(new WebhookSettings(
                         Optional.of("http://hooks/fence"),
@@ -64,7 +63,7 @@ public final class TestClusters {
 
     public static ClusterSettings withSpares() {
         ClusterSettings plain = settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/"));
-        return plain.change().redundancy(Redundancy.N_PLUS_ONE).build();
+        return plain.toBuilder().redundancy(Redundancy.N_PLUS_ONE).build();
     }
 
     public static Node spare(String id) {
@@ -97,7 +96,7 @@ public final class TestClusters {
                 Revision.NONE);
     }
 
-    /** The node as if it stood in this region. */
+    /** Returns a copy of the node in the given region. */
     public static Node in(String region, Node node) {
         return new Node(
                 node.id(),
@@ -109,7 +108,7 @@ public final class TestClusters {
                 node.failover(),
                 node.labels(),
                 node.adminState(),
-                node.synchronisedIn(),
+                node.synchronizedIn(),
                 node.version());
     }
 
@@ -133,10 +132,11 @@ public final class TestClusters {
         return new NodeHealth(node, status, Optional.of(status), 0, Instant.EPOCH, "test", Revision.NONE);
     }
 
-    public static ClusterState.Members members(ClusterSettings settings, List<Node> nodes, List<NodeHealth> health) {
+    public static ClusterState.ClusterSnapshot members(
+            ClusterSettings settings, List<Node> nodes, List<NodeHealth> health) {
         Map<NodeId, NodeHealth> byNode = new HashMap<>();
         health.forEach(verdict -> byNode.put(verdict.node(), verdict));
-        return new ClusterState.Members(
+        return new ClusterState.ClusterSnapshot(
                 new Cluster(new ClusterId("c"), settings, Revision.NONE), nodes, byNode, Optional.empty());
     }
 
@@ -164,13 +164,14 @@ public final class TestClusters {
     }
 
     public static ClusterState state(Map<String, List<Route>> routes) {
-        Map<ClusterId, ClusterState.Members> clusters = new HashMap<>();
-        routes.forEach((name, its) -> {
+        Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
+        routes.forEach((name, clusterRoutes) -> {
             ClusterId id = new ClusterId(name);
-            ClusterSettings settings = settings(Balancing.DEFAULT, Ejection.DEFAULT, its.toArray(Route[]::new));
+            ClusterSettings settings =
+                    settings(Balancing.DEFAULT, Ejection.DEFAULT, clusterRoutes.toArray(Route[]::new));
             clusters.put(
                     id,
-                    new ClusterState.Members(
+                    new ClusterState.ClusterSnapshot(
                             new Cluster(id, settings, Revision.NONE), List.of(), Map.of(), Optional.empty()));
         });
         return new ClusterState(new Revision(1), List.of(), clusters);

@@ -7,7 +7,7 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
@@ -41,7 +41,7 @@ class SnapshotFileTest {
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.123456Z");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static ClusterState state() {
         Node node = TestClusters.node("n0", "a", 3, AdminState.DRAINING);
@@ -59,25 +59,25 @@ class SnapshotFileTest {
     }
 
     @Test
-    void readsWhatItWrote() throws IOException {
+    void roundTripsState() throws IOException {
         SnapshotFile file = file();
         assertThat(file.read()).isEmpty();
         file.write(ClusterState.EMPTY, NOW);
         file.write(state(), NOW);
         assertThat(file.read()).contains(new SnapshotFile.Snapshot(1, NOW, state()));
-        assertThat(folder.resolve("deep").toFile().list()).containsExactly("snapshot.json");
+        assertThat(directory.resolve("deep").toFile().list()).containsExactly("snapshot.json");
     }
 
     @Test
-    void keepsWhatIsOffAndTakesEverythingForOnInAFileOfAnOlderVersion() throws IOException {
-        RegionsOff off = RegionsOff.ofAll(List.of(new RoutingControlId("r/c")));
+    void persistsRoutingControlsAndDefaultsToOnForOlderFiles() throws IOException {
+        DisabledRegions regions = DisabledRegions.ofAll(List.of(new RoutingControlId("r/c")));
         ClusterState state = new ClusterState(
-                state().revision(), state().regions(), state().clusters(), state().pausedEverywhere(), off);
+                state().revision(), state().regions(), state().clusters(), state().globalPause(), regions);
         SnapshotFile file = file();
         file.write(state, NOW);
         assertThat(file.read()).map(SnapshotFile.Snapshot::state).contains(state);
 
-        Path written = folder.resolve("deep/snapshot.json");
+        Path written = directory.resolve("deep/snapshot.json");
         JsonMapper json = HoldfastJson.jsonMapper();
         JsonNode older = json.readTree(Files.readString(written));
         ((ObjectNode) older.path("state")).remove("off");
@@ -87,15 +87,15 @@ class SnapshotFileTest {
     }
 
     @Test
-    void setsAFileAsideThatItCannotRead() throws IOException {
+    void quarantinesUnreadableFile() throws IOException {
         SnapshotFile file = file();
         for (String content :
                 List.of("", "{", "{\"format\":1}", "null", "{\"format\":2,\"writtenAt\":\"2026-01-02T03:04:05Z\"}")) {
-            Files.createDirectories(folder.resolve("deep"));
-            Files.writeString(folder.resolve("deep/snapshot.json"), content);
+            Files.createDirectories(directory.resolve("deep"));
+            Files.writeString(directory.resolve("deep/snapshot.json"), content);
             assertThat(file.read()).as(content).isEmpty();
-            assertThat(folder.resolve("deep/snapshot.json")).doesNotExist();
-            assertThat(folder.resolve("deep/snapshot.json.unusable")).hasContent(content);
+            assertThat(directory.resolve("deep/snapshot.json")).doesNotExist();
+            assertThat(directory.resolve("deep/snapshot.json.unusable")).hasContent(content);
         }
     }
 
@@ -103,16 +103,16 @@ class SnapshotFileTest {
     void keepsTheOldFileWhenANewOneCannotBeWritten() throws IOException {
         SnapshotFile file = file();
         file.write(state(), NOW);
-        // A folder stands where the new content would go.
-        Files.createDirectories(folder.resolve("deep/snapshot.json.new/x"));
+        // A directory blocks the path of the temporary file.
+        Files.createDirectories(directory.resolve("deep/snapshot.json.new/x"));
         assertThatThrownBy(() -> file.write(ClusterState.EMPTY, NOW)).isInstanceOf(IOException.class);
         assertThat(file.read()).map(SnapshotFile.Snapshot::state).contains(state());
     }
 
     @Test
-    void keepsWhatItHoldsFromOtherUsersAndHoldsNoHooks() throws IOException {
+    void restrictsPermissionsAndOmitsHooks() throws IOException {
         ClusterSettings open = TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/x"));
-        ClusterSettings secret = open.change()
+        ClusterSettings secret = open.toBuilder()
                 .restart(Optional.of(
                         new RestartHook("http://deployer/", Duration.ofSeconds(60), Optional.of("Bearer secret"))))
                 .build();
@@ -120,12 +120,12 @@ class SnapshotFileTest {
                 new Revision(1),
                 List.of(),
                 Map.of(new ClusterId("c"), TestClusters.members(secret, List.of(), List.of())));
-        // What an interrupted write of an older gateway may have left behind, readable for all.
-        Files.createDirectories(folder.resolve("deep"));
-        Files.writeString(folder.resolve("deep/snapshot.json.new"), "half");
+        // A world-readable temporary file, as an interrupted write by an older gateway may have left.
+        Files.createDirectories(directory.resolve("deep"));
+        Files.writeString(directory.resolve("deep/snapshot.json.new"), "half");
         SnapshotFile file = file();
         file.write(state, NOW);
-        Path written = folder.resolve("deep/snapshot.json");
+        Path written = directory.resolve("deep/snapshot.json");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(written)))
                 .isEqualTo("rw-------");
         assertThat(Files.readString(written)).doesNotContain("secret");
@@ -134,6 +134,6 @@ class SnapshotFileTest {
     }
 
     private SnapshotFile file() {
-        return new SnapshotFile(folder.resolve("deep/snapshot.json"), HoldfastJson.jsonMapper());
+        return new SnapshotFile(directory.resolve("deep/snapshot.json"), HoldfastJson.jsonMapper());
     }
 }

@@ -3,7 +3,7 @@ package dev.holdfast.gateway.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.tcp.route.PostgresCluster;
+import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.testing.FreePort;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -17,23 +17,23 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What happens between the beginning of a connection to a node and its first byte. */
+/** Tests state changes between the start of a connection attempt and the first relayed byte. */
 class EpochDuringConnectTest {
 
-    private final TcpNode one = new TcpNode("n1");
-    private final TcpNode two = new TcpNode("n2");
+    private final FakeTcpNode one = new FakeTcpNode("n1");
+    private final FakeTcpNode two = new FakeTcpNode("n2");
     private final int port = FreePort.find();
-    private final PostgresCluster cluster = PlaneForTests.cluster(port, one, two);
+    private final PostgresClusterBuilder cluster = TcpProxyFixture.cluster(port, one, two);
     private final List<AutoCloseable> started = new ArrayList<>(List.of(one, two));
 
     @AfterEach
     void stop() {
-        PlaneForTests.closeAll(started.reversed());
+        TcpProxyFixture.closeAll(started.reversed());
     }
 
-    private PlaneForTests start(PlaneForTests gateway) {
+    private TcpProxyFixture start(TcpProxyFixture gateway) {
         started.add(gateway);
-        gateway.follow(cluster.primary(1, "n1"));
+        gateway.applyState(cluster.primary(1, "n1"));
         return gateway;
     }
 
@@ -43,35 +43,35 @@ class EpochDuringConnectTest {
         return client;
     }
 
-    /** Completes a connection when {@code then} does, and as it would have. */
+    /** Delays the result of a connection attempt until {@code then} completes. */
     private static ChannelFuture after(ChannelFuture real, CompletableFuture<Void> then) {
         ChannelPromise late = real.channel().newPromise();
-        var _ = real.addListener((ChannelFutureListener) made -> {
+        var _ = real.addListener((ChannelFutureListener) result -> {
             var _ = then.thenRunAsync(
                     () -> {
-                        if (made.isSuccess()) {
+                        if (result.isSuccess()) {
                             late.trySuccess();
                         } else {
-                            late.tryFailure(made.cause());
+                            late.tryFailure(result.cause());
                         }
                     },
-                    made.channel().eventLoop());
+                    result.channel().eventLoop());
         });
         return late;
     }
 
     @Test
-    void sendsNoByteToAnOlderPrimaryWhoseConnectionComesLate() {
+    void sendsNothingToFormerPrimaryAfterDelayedConnect() {
         CompletableFuture<Void> release = new CompletableFuture<>();
-        PlaneForTests gateway = start(new PlaneForTests(Set.of(), tcp -> (loop, address, timeout, handler) -> {
+        TcpProxyFixture gateway = start(new TcpProxyFixture(Set.of(), tcp -> (loop, address, timeout, handler) -> {
             ChannelFuture real = tcp.connect(loop, address, timeout, handler);
             return address.equals(one.address()) ? after(real, release) : real;
         }));
         TcpClient client = connect().send("write\n");
         await().until(() -> one.accepted() == 1);
-        gateway.follow(cluster.primary(2, "n2"));
-        assertThat(client.line()).isEqualTo("n2");
-        assertThat(client.line()).isEqualTo("write");
+        gateway.applyState(cluster.primary(2, "n2"));
+        assertThat(client.readLine()).isEqualTo("n2");
+        assertThat(client.readLine()).isEqualTo("write");
         release.complete(null);
         await().until(() -> one.open() == 0);
         assertThat(one.received()).isZero();
@@ -79,15 +79,15 @@ class EpochDuringConnectTest {
     }
 
     @Test
-    void looksAtTheEpochAgainBeforeTheFirstByte() {
-        // The new state is in force, and the connection is made, before the session has been told of the state.
-        CompletableFuture<PlaneForTests> started = new CompletableFuture<>();
-        PlaneForTests gateway = start(new PlaneForTests(Set.of(), tcp -> (loop, address, timeout, handler) -> {
+    void rechecksEpochBeforeRelayingFirstByte() {
+        // The state changes and the connection completes before the session is notified of the change.
+        CompletableFuture<TcpProxyFixture> started = new CompletableFuture<>();
+        TcpProxyFixture gateway = start(new TcpProxyFixture(Set.of(), tcp -> (loop, address, timeout, handler) -> {
             ChannelFuture real = tcp.connect(loop, address, timeout, handler);
             ChannelPromise late = real.channel().newPromise();
-            var _ = real.addListener(made -> {
+            var _ = real.addListener(result -> {
                 if (address.equals(one.address())) {
-                    started.join().follow(cluster.primary(2, "n2"));
+                    started.join().applyState(cluster.primary(2, "n2"));
                 }
                 late.trySuccess();
             });
@@ -95,31 +95,31 @@ class EpochDuringConnectTest {
         }));
         started.complete(gateway);
         TcpClient client = connect().send("write\n");
-        assertThat(client.line()).isEqualTo("n2");
-        assertThat(client.line()).isEqualTo("write");
+        assertThat(client.readLine()).isEqualTo("n2");
+        assertThat(client.readLine()).isEqualTo("write");
         await().until(() -> one.open() == 0);
         assertThat(one.accepted()).isEqualTo(1);
         assertThat(one.received()).isZero();
     }
 
     @Test
-    void oneTriesOnBehalfOfAllWhileThePrimaryRefuses() {
-        AtomicInteger tries = new AtomicInteger();
-        PlaneForTests gateway = start(new PlaneForTests(Set.of(), tcp -> (loop, address, timeout, handler) -> {
-            tries.incrementAndGet();
+    void retriesWithOneSessionWhilePrimaryRefusesConnections() {
+        AtomicInteger attempts = new AtomicInteger();
+        TcpProxyFixture gateway = start(new TcpProxyFixture(Set.of(), tcp -> (loop, address, timeout, handler) -> {
+            attempts.incrementAndGet();
             return tcp.connect(loop, address, timeout, handler);
         }));
         one.kill();
         int waiting = 50;
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         List<TcpClient> clients =
                 IntStream.range(0, waiting).mapToObj(i -> connect()).toList();
         await().until(() -> gateway.held() == waiting);
-        int before = tries.get();
-        await().until(() -> tries.get() >= before + 5);
-        long tenths = (System.nanoTime() - began) / TcpListener.RETRY.toNanos();
-        assertThat(tries.get()).isLessThanOrEqualTo(waiting + (int) tenths + 1);
+        int before = attempts.get();
+        await().until(() -> attempts.get() >= before + 5);
+        long tenths = (System.nanoTime() - startedAt) / TcpListener.RETRY_INTERVAL.toNanos();
+        assertThat(attempts.get()).isLessThanOrEqualTo(waiting + (int) tenths + 1);
         one.restart();
-        clients.forEach(client -> assertThat(client.line()).isEqualTo("n1"));
+        clients.forEach(client -> assertThat(client.readLine()).isEqualTo("n1"));
     }
 }

@@ -1,12 +1,12 @@
 package dev.holdfast.gateway.tcp;
 
-import static dev.holdfast.gateway.tcp.PlaneForTests.cluster;
+import static dev.holdfast.gateway.tcp.TcpProxyFixture.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.tcp.route.PostgresCluster;
+import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.testing.FreePort;
@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Test;
 
 class ReadWriteListenerTest {
 
-    private final TcpNode one = new TcpNode("n1");
-    private final TcpNode two = new TcpNode("n2");
+    private final FakeTcpNode one = new FakeTcpNode("n1");
+    private final FakeTcpNode two = new FakeTcpNode("n2");
     private final int port = FreePort.find();
     private final List<TcpClient> clients = new ArrayList<>();
-    private final PlaneForTests gateway = new PlaneForTests();
-    private final PostgresCluster cluster = cluster(port, one, two);
+    private final TcpProxyFixture gateway = new TcpProxyFixture();
+    private final PostgresClusterBuilder cluster = cluster(port, one, two);
 
     @BeforeEach
     void open() {
-        gateway.follow(cluster.primary(1, "n1"));
+        gateway.applyState(cluster.primary(1, "n1"));
     }
 
     @AfterEach
@@ -50,31 +50,31 @@ class ReadWriteListenerTest {
         return client;
     }
 
-    /** A client that has spoken with the node. */
-    private TcpClient connectedTo(TcpNode node) {
-        return expectJoined(connect(), node);
+    /** Returns a client that has exchanged data with the node. */
+    private TcpClient connectedTo(FakeTcpNode node) {
+        return expectConnectedTo(connect(), node);
     }
 
-    private static TcpClient expectJoined(TcpClient client, TcpNode node) {
-        assertThat(client.line()).isEqualTo(node.name());
-        assertThat(client.send("hello\n").line()).isEqualTo("hello");
+    private static TcpClient expectConnectedTo(TcpClient client, FakeTcpNode node) {
+        assertThat(client.readLine()).isEqualTo(node.name());
+        assertThat(client.send("hello\n").readLine()).isEqualTo("hello");
         return client;
     }
 
-    /** A client that has to wait. */
-    private TcpClient held() {
+    /** Returns a client that is waiting for a node. */
+    private TcpClient heldClient() {
         double before = gateway.held();
         TcpClient client = connect();
         await().until(() -> gateway.held() == before + 1);
         return client;
     }
 
-    private void inPhase(OrderNumber number, FailoverPhase phase, String primary, boolean confirmed) {
-        gateway.follow(cluster.primary(PostgresCluster.record(number, primary, phase, confirmed, Set.of())));
+    private void inPhase(FencingToken token, FailoverPhase phase, String primary, boolean confirmed) {
+        gateway.applyState(cluster.primary(PostgresClusterBuilder.record(token, primary, phase, confirmed, Set.of())));
     }
 
     @Test
-    void leadsToThePrimary() {
+    void routesToPrimary() {
         connectedTo(one);
         connectedTo(one);
         assertThat(gateway.open()).isEqualTo(2);
@@ -86,44 +86,44 @@ class ReadWriteListenerTest {
 
     @Test
     void holdsAConnectionUntilThereIsAPrimary() {
-        gateway.follow(cluster.withoutPrimary());
-        TcpClient waiting = held().send("hel");
-        gateway.follow(cluster.primary(2, "n2"));
-        assertThat(waiting.line()).isEqualTo("n2");
-        assertThat(waiting.send("lo\n").line()).isEqualTo("hello");
+        gateway.applyState(cluster.withoutPrimary());
+        TcpClient waiting = heldClient().send("hel");
+        gateway.applyState(cluster.primary(2, "n2"));
+        assertThat(waiting.readLine()).isEqualTo("n2");
+        assertThat(waiting.send("lo\n").readLine()).isEqualTo("hello");
         assertThat(gateway.held()).isZero();
     }
 
     @Test
-    void holdsConnectionsThroughAFailoverAndLeadsThemToTheNewPrimary() {
+    void holdsConnectionsDuringFailoverAndRoutesToNewPrimary() {
         TcpClient established = connectedTo(one);
-        inPhase(new OrderNumber(2, 20), FailoverPhase.FENCING, "n1", true);
-        TcpClient first = held();
-        assertThat(established.send("still here\n").line()).isEqualTo("still here");
-        inPhase(new OrderNumber(2, 21), FailoverPhase.PROMOTING, "n2", false);
+        inPhase(new FencingToken(2, 20), FailoverPhase.FENCING, "n1", true);
+        TcpClient first = heldClient();
+        assertThat(established.send("still here\n").readLine()).isEqualTo("still here");
+        inPhase(new FencingToken(2, 21), FailoverPhase.PROMOTING, "n2", false);
         established.expectClosed();
-        TcpClient second = held();
+        TcpClient second = heldClient();
         assertThat(two.accepted()).isZero();
-        inPhase(new OrderNumber(2, 22), FailoverPhase.REPOINTING, "n2", true);
-        expectJoined(first, two);
-        expectJoined(second, two);
+        inPhase(new FencingToken(2, 22), FailoverPhase.REPOINTING, "n2", true);
+        expectConnectedTo(first, two);
+        expectConnectedTo(second, two);
         assertThat(one.accepted()).isEqualTo(1);
     }
 
     @Test
-    void holdsAConnectionWhileThePrimaryRefusesItAndHintsAtThat() {
+    void holdsConnectionAndSendsHintWhilePrimaryRefuses() {
         one.kill();
-        TcpClient waiting = held();
+        TcpClient waiting = heldClient();
         one.restart();
-        expectJoined(waiting, one);
-        assertThat(gateway.refusedBy).contains(new NodeId("n1")).doesNotContain(new NodeId("n2"));
+        expectConnectedTo(waiting, one);
+        assertThat(gateway.connectFailures).contains(new NodeId("n1")).doesNotContain(new NodeId("n2"));
     }
 
     @Test
-    void closesAConnectionForWhichThereIsNoPrimaryInTime() {
-        gateway.follow(cluster.withoutPrimary().holding(Duration.ofMillis(200)));
+    void closesConnectionAfterHoldTimeout() {
+        gateway.applyState(cluster.withoutPrimary().withHoldTimeout(Duration.ofMillis(200)));
         connect().expectClosed();
-        gateway.follow(cluster.primary(2, "n1"));
+        gateway.applyState(cluster.primary(2, "n1"));
         one.kill();
         connect().expectClosed();
         await().until(() -> gateway.meter("refused", "cause", "hold-timeout") == 2);
@@ -132,7 +132,7 @@ class ReadWriteListenerTest {
 
     @Test
     void triesOnceWithoutHoldingWhenTheHoldTimeoutIsZero() {
-        gateway.follow(cluster.holding(Duration.ZERO));
+        gateway.applyState(cluster.withHoldTimeout(Duration.ZERO));
         connectedTo(one);
         one.kill();
         clients.getFirst().expectClosed();
@@ -142,36 +142,36 @@ class ReadWriteListenerTest {
     }
 
     @Test
-    void closesAtOnceWhatIsOverTheLimit() {
-        gateway.follow(cluster.atMost(2));
+    void refusesConnectionsOverLimit() {
+        gateway.applyState(cluster.withMaxConnections(2));
         TcpClient first = connectedTo(one);
-        gateway.follow(cluster.withoutPrimary());
-        held();
+        gateway.applyState(cluster.withoutPrimary());
+        heldClient();
         connect().expectClosed();
         assertThat(gateway.meter("refused", "cause", "limit")).isEqualTo(1);
         first.close();
         await().until(() -> gateway.open() == 0);
-        held();
+        heldClient();
     }
 
     @Test
-    void givesThePlaceOfAWaitingClientThatLeavesToAnother() {
-        gateway.follow(cluster.withoutPrimary().atMost(1));
-        TcpClient silent = held();
+    void releasesSlotWhenHeldClientDisconnects() {
+        gateway.applyState(cluster.withoutPrimary().withMaxConnections(1));
+        TcpClient silent = heldClient();
         silent.close();
         await().until(() -> gateway.held() == 0);
-        // One that has spoken before it left, as clients of PostgreSQL do.
-        held().send("startup packet").endOutput();
+        // This client sends data before it disconnects, as PostgreSQL clients do.
+        heldClient().send("startup packet").shutdownOutput();
         await().until(() -> gateway.held() == 0);
-        held().reset();
+        heldClient().reset();
         await().until(() -> gateway.held() == 0);
-        assertThat(gateway.meter("refused", "cause", "left")).isEqualTo(3);
+        assertThat(gateway.meter("refused", "cause", "client-closed")).isEqualTo(3);
     }
 
     @Test
-    void closesEveryConnectionToANodeThatIsNotThePrimaryOfTheNewestEpoch() {
+    void closesAllConnectionsToFormerPrimary() {
         List<TcpClient> established = List.of(connectedTo(one), connectedTo(one), connectedTo(one));
-        gateway.follow(cluster.primary(2, "n2"));
+        gateway.applyState(cluster.primary(2, "n2"));
         established.forEach(TcpClient::expectClosed);
         await().until(() -> one.open() == 0);
         assertThat(gateway.meter("closed", "cause", "epoch")).isEqualTo(3);
@@ -180,85 +180,85 @@ class ReadWriteListenerTest {
     }
 
     @Test
-    void takesBackWhatAFrozenOldPrimaryHasNotReadYet() {
+    void discardsUnsentDataForFrozenFormerPrimary() {
         CompletableFuture<Void> thaw = new CompletableFuture<>();
         CompletableFuture<String> end = new CompletableFuture<>();
-        one.behave(connection -> {
+        one.setHandler(connection -> {
             thaw.join();
             try {
-                one.take(connection);
-                end.complete("as if the client had finished");
+                one.consume(connection);
+                end.complete("closed normally");
             } catch (IOException e) {
-                end.complete("broken off");
+                end.complete("reset");
             }
         });
         TcpClient writer = connect();
-        assertThat(writer.line()).isEqualTo("n1");
+        assertThat(writer.readLine()).isEqualTo("n1");
         CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> writer.send(new byte[64 << 20]));
-        gateway.follow(cluster.primary(2, "n2"));
+        gateway.applyState(cluster.primary(2, "n2"));
         assertThat(writing).failsWithin(Duration.ofSeconds(10));
         await().until(() -> gateway.meter("closed", "cause", "epoch") == 1);
         thaw.complete(null);
-        assertThat(end.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("broken off");
+        assertThat(end.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("reset");
         assertThat(one.received()).isLessThan(64 << 20);
     }
 
     @Test
-    void leavesConnectionsAloneWhenTheSameNodeIsPrimaryInANewerEpoch() {
+    void keepsConnectionsWhenPrimaryIsUnchangedInNewEpoch() {
         TcpClient established = connectedTo(one);
-        gateway.follow(cluster.primary(2, "n1"));
-        assertThat(established.send("again\n").line()).isEqualTo("again");
+        gateway.applyState(cluster.primary(2, "n1"));
+        assertThat(established.send("again\n").readLine()).isEqualTo("again");
         assertThat(one.accepted()).isEqualTo(1);
     }
 
     @Test
-    void leavesConnectionsAloneWhenNothingIsKnownAnyMore() {
+    void keepsConnectionsWhenPrimaryBecomesUnknown() {
         TcpClient established = connectedTo(one);
-        gateway.follow(cluster.withoutPrimary());
-        assertThat(established.send("again\n").line()).isEqualTo("again");
+        gateway.applyState(cluster.withoutPrimary());
+        assertThat(established.send("again\n").readLine()).isEqualTo("again");
     }
 
     @Test
-    void doesNotGoBackToAnOlderEpoch() {
-        gateway.follow(cluster.primary(5, "n2"));
-        gateway.follow(cluster.primary(4, "n1"));
+    void ignoresOlderEpoch() {
+        gateway.applyState(cluster.primary(5, "n2"));
+        gateway.applyState(cluster.primary(4, "n1"));
         connectedTo(two);
         assertThat(one.accepted()).isZero();
     }
 
     @Test
-    void closesASilentConnectionAfterTheIdleTimeoutAndNoOther() {
-        gateway.follow(cluster.idle(Duration.ofSeconds(1)));
+    void closesOnlyIdleConnectionsAfterIdleTimeout() {
+        gateway.applyState(cluster.withIdleTimeout(Duration.ofSeconds(1)));
         TcpClient silent = connectedTo(one);
         TcpClient busy = connectedTo(one);
         await().pollInterval(Duration.ofMillis(50)).until(() -> {
-            busy.send("tick\n").line();
+            busy.send("tick\n").readLine();
             return gateway.meter("closed", "cause", "idle") == 1;
         });
         silent.expectClosed();
-        assertThat(busy.send("still here\n").line()).isEqualTo("still here");
+        assertThat(busy.send("still here\n").readLine()).isEqualTo("still here");
     }
 
     @Test
-    void appliesAnIdleTimeoutToConnectionsThatWereThereBefore() {
+    void appliesNewIdleTimeoutToExistingConnections() {
         TcpClient silent = connectedTo(one);
-        gateway.follow(cluster.idle(Duration.ofMillis(100)));
+        gateway.applyState(cluster.withIdleTimeout(Duration.ofMillis(100)));
         silent.expectClosed();
     }
 
     @Test
-    void triesANodeThatDoesNotAnswerNoLongerThanTheConnectTimeout() {
-        // An address that is never assigned: packets to it are lost, or refused by the network at once.
-        gateway.follow(cluster.node("n1", new Endpoint("192.0.2.1", 5432), Optional.empty()));
-        TcpClient waiting = held();
-        await().until(() -> !gateway.refusedBy.isEmpty());
-        gateway.follow(cluster.node("n1", one.address(), Optional.empty()));
-        expectJoined(waiting, one);
+    void abortsAttemptAfterConnectTimeout() {
+        // A reserved address: packets to it are dropped or rejected immediately.
+        gateway.applyState(cluster.node("n1", new Endpoint("192.0.2.1", 5432), Optional.empty()));
+        TcpClient waiting = heldClient();
+        await().until(() -> !gateway.connectFailures.isEmpty());
+        gateway.applyState(cluster.node("n1", one.address(), Optional.empty()));
+        expectConnectedTo(waiting, one);
     }
 
     @Test
     void resolvesNames() {
-        gateway.follow(
+        gateway.applyState(
                 cluster.node("n1", new Endpoint("localhost", one.address().port()), Optional.empty()));
         connectedTo(one);
     }
@@ -266,11 +266,11 @@ class ReadWriteListenerTest {
     @Test
     void closesAndStopsListeningWhenTheGatewayStops() {
         TcpClient established = connectedTo(one);
-        gateway.follow(cluster.primary(
-                PostgresCluster.record(new OrderNumber(2, 20), "n1", FailoverPhase.FENCING, true, Set.of())));
-        TcpClient waiting = held();
-        gateway.plane.stopAccepting();
-        assertThat(established.send("still here\n").line()).isEqualTo("still here");
+        gateway.applyState(cluster.primary(
+                PostgresClusterBuilder.record(new FencingToken(2, 20), "n1", FailoverPhase.FENCING, true, Set.of())));
+        TcpClient waiting = heldClient();
+        gateway.proxy.stopAccepting();
+        assertThat(established.send("still here\n").readLine()).isEqualTo("still here");
         gateway.close();
         established.expectClosed();
         waiting.expectClosed();

@@ -19,18 +19,18 @@ class RelayTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final int LARGE = 32 * MEBIBYTE;
 
-    /** What the kernel's buffers of two connections may hold, and more. */
-    private static final long MOST_IN_FLIGHT = 64L * MEBIBYTE;
+    /** More than the kernel buffers of two connections can hold. */
+    private static final long MAX_IN_FLIGHT = 64L * MEBIBYTE;
 
     private static final long FLOOD = 256L * MEBIBYTE;
 
-    private final TcpNode node = new TcpNode("n1");
+    private final FakeTcpNode node = new FakeTcpNode("n1");
     private final int port = FreePort.find();
-    private final PlaneForTests gateway = new PlaneForTests();
+    private final TcpProxyFixture gateway = new TcpProxyFixture();
 
     @BeforeEach
     void open() {
-        gateway.follow(PlaneForTests.cluster(port, node).primary(1, "n1"));
+        gateway.applyState(TcpProxyFixture.cluster(port, node).primary(1, "n1"));
     }
 
     @AfterEach
@@ -41,7 +41,7 @@ class RelayTest {
 
     private TcpClient connect() {
         TcpClient client = new TcpClient(port);
-        assertThat(client.line()).isEqualTo("n1");
+        assertThat(client.readLine()).isEqualTo("n1");
         return client;
     }
 
@@ -52,11 +52,11 @@ class RelayTest {
     }
 
     @Test
-    void passesEverythingOnBothWaysAndTheEndAfterIt() {
+    void relaysAllDataInBothDirectionsBeforeClosing() {
         byte[] data = data(1);
         try (TcpClient client = connect()) {
             CompletableFuture<Void> sending =
-                    CompletableFuture.runAsync(() -> client.send(data).endOutput());
+                    CompletableFuture.runAsync(() -> client.send(data).shutdownOutput());
             assertThat(Arrays.equals(client.read(LARGE), data)).isTrue();
             assertThat(client.drain()).isZero();
             sending.join();
@@ -65,31 +65,31 @@ class RelayTest {
     }
 
     @Test
-    void letsTheNodeAnswerAfterTheClientHasEnded() {
-        CompletableFuture<Void> goOn = new CompletableFuture<>();
-        node.behave(connection -> {
-            node.take(connection);
-            goOn.join();
+    void relaysResponseAfterClientHalfClose() {
+        CompletableFuture<Void> proceed = new CompletableFuture<>();
+        node.setHandler(connection -> {
+            node.consume(connection);
+            proceed.join();
             node.send(connection, LARGE);
         });
-        try (TcpClient client = connect().send(data(2)).endOutput()) {
+        try (TcpClient client = connect().send(data(2)).shutdownOutput()) {
             await().until(() -> node.received() == LARGE);
-            goOn.complete(null);
+            proceed.complete(null);
             assertThat(client.drain()).isEqualTo(LARGE);
         }
         await().until(() -> gateway.open() == 0);
     }
 
     @Test
-    void letsTheClientGoOnAfterTheNodeHasEnded() {
-        node.behave(connection -> {
+    void relaysClientDataAfterNodeHalfClose() {
+        node.setHandler(connection -> {
             node.send(connection, LARGE);
             connection.shutdownOutput();
-            node.take(connection);
+            node.consume(connection);
         });
         try (TcpClient client = connect()) {
             assertThat(client.drain()).isEqualTo(LARGE);
-            client.send(data(3)).endOutput();
+            client.send(data(3)).shutdownOutput();
             await().until(() -> node.received() == LARGE);
         }
         await().until(() -> gateway.open() == 0);
@@ -97,32 +97,32 @@ class RelayTest {
     }
 
     @Test
-    void takesWhatAClientSentAndEndedBeforeItWasConnected() {
+    void relaysDataOfClientThatHalfClosedBeforeConnect() {
         for (int i = 0; i < 50; i++) {
-            try (TcpClient client = new TcpClient(port).send("all at once\n").endOutput()) {
-                assertThat(client.line()).isEqualTo("n1");
-                assertThat(client.line()).isEqualTo("all at once");
+            try (TcpClient client = new TcpClient(port).send("all at once\n").shutdownOutput()) {
+                assertThat(client.readLine()).isEqualTo("n1");
+                assertThat(client.readLine()).isEqualTo("all at once");
                 assertThat(client.drain()).isZero();
             }
         }
     }
 
     @Test
-    void holdsAFastNodeBackForASlowClient() {
-        node.behave(connection -> node.send(connection, FLOOD));
+    void appliesBackpressureToFastNode() {
+        node.setHandler(connection -> node.send(connection, FLOOD));
         try (TcpClient client = connect()) {
-            awaitStandstill(node::sent);
-            assertThat(node.sent()).isLessThan(MOST_IN_FLIGHT);
+            awaitStall(node::sent);
+            assertThat(node.sent()).isLessThan(MAX_IN_FLIGHT);
             assertThat(client.drain()).isEqualTo(FLOOD);
         }
     }
 
     @Test
-    void holdsAFastClientBackForASlowNode() {
-        CompletableFuture<Void> goOn = new CompletableFuture<>();
-        node.behave(connection -> {
-            goOn.join();
-            node.take(connection);
+    void appliesBackpressureToFastClient() {
+        CompletableFuture<Void> proceed = new CompletableFuture<>();
+        node.setHandler(connection -> {
+            proceed.join();
+            node.consume(connection);
         });
         AtomicLong sent = new AtomicLong();
         try (TcpClient client = connect()) {
@@ -132,32 +132,32 @@ class RelayTest {
                     client.send(chunk);
                     sent.addAndGet(MEBIBYTE);
                 }
-                client.endOutput();
+                client.shutdownOutput();
             });
-            awaitStandstill(sent::get);
-            assertThat(sent.get()).isLessThan(MOST_IN_FLIGHT);
-            goOn.complete(null);
+            awaitStall(sent::get);
+            assertThat(sent.get()).isLessThan(MAX_IN_FLIGHT);
+            proceed.complete(null);
             assertThat(client.drain()).isZero();
             sending.join();
         }
         assertThat(node.received()).isEqualTo(FLOOD);
     }
 
-    private static void awaitStandstill(LongSupplier count) {
+    private static void awaitStall(LongSupplier count) {
         AtomicLong last = new AtomicLong(-1);
         await().pollInterval(Duration.ofMillis(300))
                 .until(() -> last.getAndSet(count.getAsLong()) == count.getAsLong());
     }
 
     @Test
-    void closesTheNodesSideWhenTheClientResets() {
+    void closesNodeConnectionWhenClientResets() {
         connect().reset();
         await().until(() -> node.open() == 0);
         await().until(() -> gateway.meter("closed", "cause", "broken") == 1);
     }
 
     @Test
-    void closesTheClientsSideWhenTheNodeBreaksOff() {
+    void closesClientConnectionWhenNodeResets() {
         try (TcpClient client = connect()) {
             node.kill();
             client.expectClosed();
@@ -166,10 +166,10 @@ class RelayTest {
     }
 
     @Test
-    void keepsCountThroughManyShortConnections() {
+    void keepsCountsAccurateOverManyShortConnections() {
         for (int i = 0; i < 300; i++) {
             try (TcpClient client = connect()) {
-                client.send("x\n").line();
+                client.send("x\n").readLine();
             }
         }
         await().until(() -> gateway.open() + gateway.held() == 0);

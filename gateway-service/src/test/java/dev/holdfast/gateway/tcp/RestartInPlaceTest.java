@@ -3,9 +3,9 @@ package dev.holdfast.gateway.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.tcp.route.PostgresCluster;
+import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.testing.FreePort;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -17,26 +17,27 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A primary that is restarted accepts connections before it takes clients, and would tell them that they failed. */
+/** A restarting primary accepts TCP connections before it accepts clients, and would return errors to them. */
 class RestartInPlaceTest {
 
-    private static final int NO = 503;
+    private static final int NOT_READY = 503;
 
-    private static final int YES = 200;
+    private static final int READY = 200;
 
-    private static final int SILENCE = 500;
+    private static final int UNKNOWN = 500;
 
-    private final TcpNode node = new TcpNode("n1");
-    private final TestAgent agent = new TestAgent();
+    private final FakeTcpNode node = new FakeTcpNode("n1");
+    private final FakeAgent agent = new FakeAgent();
     private final int port = FreePort.find();
     private final List<TcpClient> clients = new ArrayList<>();
-    private final PlaneForTests gateway = new PlaneForTests();
-    private final PostgresCluster cluster =
-            new PostgresCluster("orders").readWrite(port).node("n1", node.address(), Optional.of(agent.address()));
+    private final TcpProxyFixture gateway = new TcpProxyFixture();
+    private final PostgresClusterBuilder cluster = new PostgresClusterBuilder("orders")
+            .readWrite(port)
+            .node("n1", node.address(), Optional.of(agent.address()));
 
     @BeforeEach
     void open() {
-        gateway.follow(cluster.primary(1, "n1"));
+        gateway.applyState(cluster.primary(1, "n1"));
     }
 
     @AfterEach
@@ -53,12 +54,12 @@ class RestartInPlaceTest {
         return client;
     }
 
-    /** The server ends, which breaks its connections off while their clients are silent, and accepts new ones at once. */
+    /** Stops the server, which resets its idle connections, and immediately accepts new connections again. */
     private void restart() {
-        gateway.pass(Duration.ofSeconds(1));
-        agent.says(NO);
+        gateway.advanceClock(Duration.ofSeconds(1));
+        agent.respondWith(NOT_READY);
         node.kill();
-        // The port is free once the thread that accepted on it has noticed.
+        // The port is free once the accepting thread has noticed the close.
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .ignoreExceptionsInstanceOf(UncheckedIOException.class)
@@ -69,41 +70,41 @@ class RestartInPlaceTest {
     }
 
     @Test
-    void holdsNewClientsUntilTheAgentSaysThatTheyAreLetIn() {
+    void holdsNewClientsUntilAgentReportsReady() {
         List<TcpClient> established = List.of(connect(), connect());
-        established.forEach(client -> assertThat(client.line()).isEqualTo("n1"));
+        established.forEach(client -> assertThat(client.readLine()).isEqualTo("n1"));
         restart();
         established.forEach(TcpClient::expectClosed);
 
         TcpClient waiting = connect();
-        int asked = agent.asked().size();
-        await().until(() -> agent.asked().size() > asked + 3);
+        int probeCount = agent.requests().size();
+        await().until(() -> agent.requests().size() > probeCount + 3);
         assertThat(gateway.held()).isEqualTo(1);
         assertThat(node.accepted()).isEqualTo(2);
 
-        agent.says(YES);
-        assertThat(waiting.line()).isEqualTo("n1");
-        assertThat(agent.asked()).containsOnly("GET /primary");
+        agent.respondWith(READY);
+        assertThat(waiting.readLine()).isEqualTo("n1");
+        assertThat(agent.requests()).containsOnly("GET /primary");
     }
 
     @Test
-    void noticesARestartAlsoWhileNobodyIsConnected() {
+    void detectsRestartWithoutOpenConnections() {
         restart();
-        int asked = agent.asked().size();
-        await().until(() -> agent.asked().size() > asked);
+        int probeCount = agent.requests().size();
+        await().until(() -> agent.requests().size() > probeCount);
 
         TcpClient waiting = connect();
         await().until(() -> gateway.held() == 1);
-        await().until(() -> agent.asked().size() > asked + 3);
+        await().until(() -> agent.requests().size() > probeCount + 3);
         assertThat(node.accepted()).isZero();
-        agent.says(YES);
-        assertThat(waiting.line()).isEqualTo("n1");
+        agent.respondWith(READY);
+        assertThat(waiting.readLine()).isEqualTo("n1");
     }
 
     @Test
-    void holdsThemNoLongerThanTheHoldTimeout() {
-        gateway.follow(cluster.holding(Duration.ofMillis(300)));
-        assertThat(connect().line()).isEqualTo("n1");
+    void closesHeldClientsAfterHoldTimeout() {
+        gateway.applyState(cluster.withHoldTimeout(Duration.ofMillis(300)));
+        assertThat(connect().readLine()).isEqualTo("n1");
         restart();
         clients.getFirst().expectClosed();
         connect().expectClosed();
@@ -112,31 +113,31 @@ class RestartInPlaceTest {
     }
 
     @Test
-    void leadsClientsToANodeThatIsBeingPromotedOnceItsAgentSaysThatTheyAreLetIn() {
-        agent.says(NO);
-        PostgresCluster promoting = cluster.primary(
-                PostgresCluster.record(new OrderNumber(2, 20), "n1", FailoverPhase.PROMOTING, false, Set.of()));
-        gateway.follow(promoting);
+    void routesToPromotingNodeOnceAgentReportsReady() {
+        agent.respondWith(NOT_READY);
+        PostgresClusterBuilder promoting = cluster.primary(
+                PostgresClusterBuilder.record(new FencingToken(2, 20), "n1", FailoverPhase.PROMOTING, false, Set.of()));
+        gateway.applyState(promoting);
         TcpClient waiting = connect();
-        int asked = agent.asked().size();
-        await().until(() -> agent.asked().size() > asked + 3);
+        int probeCount = agent.requests().size();
+        await().until(() -> agent.requests().size() > probeCount + 3);
         assertThat(node.accepted()).isZero();
 
-        agent.says(YES);
-        assertThat(waiting.line()).isEqualTo("n1");
+        agent.respondWith(READY);
+        assertThat(waiting.readLine()).isEqualTo("n1");
 
-        // The store is read again, and doesn't know it yet.
-        agent.says(SILENCE);
-        gateway.follow(promoting.judge("n1", false));
-        assertThat(connect().line()).isEqualTo("n1");
+        // The store is read again, and does not show the completed promotion yet.
+        agent.respondWith(UNKNOWN);
+        gateway.applyState(promoting.withHealth("n1", false));
+        assertThat(connect().readLine()).isEqualTo("n1");
     }
 
     @Test
-    void doesNotWaitForAnAgentThatIsGone() {
-        assertThat(connect().line()).isEqualTo("n1");
+    void doesNotWaitForUnreachableAgent() {
+        assertThat(connect().readLine()).isEqualTo("n1");
         agent.close();
         restart();
         clients.getFirst().expectClosed();
-        assertThat(connect().line()).isEqualTo("n1");
+        assertThat(connect().readLine()).isEqualTo("n1");
     }
 }

@@ -10,23 +10,23 @@ import java.time.Duration;
 import java.util.Objects;
 import org.awaitility.Awaitility;
 
-/** A client of a listener. Waits ten seconds for whatever it waits for, and then fails. */
+/** A test client for a TCP listener. Connecting and reading time out after ten seconds. */
 public final class TcpClient implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket;
 
     /** Connects as soon as the port is open. */
     public TcpClient(int port) {
         socket = Awaitility.await()
-                .atMost(Duration.ofMillis(PATIENCE_MILLIS))
+                .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(10))
                 .ignoreExceptions()
                 .until(() -> new Socket(InetAddress.getLoopbackAddress(), port), Objects::nonNull);
         try {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -49,8 +49,8 @@ public final class TcpClient implements AutoCloseable {
         }
     }
 
-    /** Everything up to the end of the line. */
-    public String line() {
+    /** Reads up to the next newline. */
+    public String readLine() {
         StringBuilder line = new StringBuilder();
         for (int next = read(); next != '\n'; next = read()) {
             if (next < 0) {
@@ -77,7 +77,7 @@ public final class TcpClient implements AutoCloseable {
         }
     }
 
-    /** How many bytes come until the other side ends. */
+    /** Reads until the peer closes the connection, and returns the number of bytes. */
     long drain() {
         try {
             byte[] chunk = new byte[64 * 1024];
@@ -93,21 +93,21 @@ public final class TcpClient implements AutoCloseable {
         }
     }
 
-    /** Waits for the end of the connection, by an orderly close or a reset. Something else fails. */
+    /** Waits for a normal close or a reset. Fails if data arrives or the wait times out. */
     public void expectClosed() {
         try {
             int next = socket.getInputStream().read();
             if (next >= 0) {
-                throw new IllegalStateException("not closed: got " + next);
+                throw new IllegalStateException("expected the connection to be closed, but read byte " + next);
             }
         } catch (SocketTimeoutException e) {
-            throw new UncheckedIOException("not closed", e);
+            throw new UncheckedIOException("timed out waiting for the connection to be closed", e);
         } catch (IOException e) {
-            // Reset.
+            // The connection was reset.
         }
     }
 
-    TcpClient endOutput() {
+    TcpClient shutdownOutput() {
         try {
             socket.shutdownOutput();
             return this;

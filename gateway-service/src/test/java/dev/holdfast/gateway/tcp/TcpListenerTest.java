@@ -25,7 +25,7 @@ class TcpListenerTest {
 
     private static final TcpTarget PROMOTED = new TcpTarget(new NodeId("n2"), new Endpoint("127.0.0.1", 5432));
 
-    private final Queue<Consumer<PrimaryProbe.Answer>> questions = new ArrayDeque<>();
+    private final Queue<Consumer<PrimaryProbe.Result>> pendingProbes = new ArrayDeque<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
     @AfterEach
@@ -34,52 +34,55 @@ class TcpListenerTest {
     }
 
     @Test
-    void aNodeThatIsBeingPromotedIsNotInDoubtBecauseItTakesNoClientsYet() {
-        TcpListener listener = comingTo(PROMOTED);
-        assertThat(questions).hasSize(1);
+    void doesNotCloseReadinessGateDuringPromotion() {
+        TcpListener listener = listenerWithPromotingNode(PROMOTED);
+        assertThat(pendingProbes).hasSize(1);
 
-        // Asked from time to time anyway.
-        listener.ask();
-        assertThat(questions).hasSize(1);
+        // The periodic probe.
+        listener.probePrimary();
+        assertThat(pendingProbes).hasSize(1);
         assertThat(listener.choose(Set.of())).isEmpty();
 
-        questions.remove().accept(PrimaryProbe.Answer.YES);
-        assertThat(listener.isInDoubt()).isFalse();
+        pendingProbes.remove().accept(PrimaryProbe.Result.READY);
+        assertThat(listener.isReadinessUnconfirmed()).isFalse();
         assertThat(listener.choose(Set.of())).contains(PROMOTED);
 
-        listener.ask();
-        questions.remove().accept(PrimaryProbe.Answer.NO);
-        assertThat(listener.isInDoubt()).isTrue();
+        listener.probePrimary();
+        pendingProbes.remove().accept(PrimaryProbe.Result.NOT_READY);
+        assertThat(listener.isReadinessUnconfirmed()).isTrue();
     }
 
-    /** Answers when the test says so. */
-    private final class Agent implements PrimaryProbe {
+    /** Queues each probe until the test completes it. */
+    private final class FakePrimaryProbe implements PrimaryProbe {
 
         @Override
-        public void ask(Endpoint agent, Consumer<Answer> answers) {
-            questions.add(answers);
+        public void probe(Endpoint agent, Consumer<Result> callback) {
+            pendingProbes.add(callback);
         }
 
         @Override
-        public void await(Endpoint agent, Consumer<Answer> answers) {
-            questions.add(answers);
+        public void awaitReady(Endpoint agent, Consumer<Result> callback) {
+            pendingProbes.add(callback);
         }
     }
 
-    private TcpListener comingTo(TcpTarget node) {
+    private TcpListener listenerWithPromotingNode(TcpTarget node) {
         ListenerId id = new ListenerId(new ClusterId("orders"), ListenerKind.READ_WRITE);
-        TcpListener.Surroundings surroundings = new TcpListener.Surroundings(
+        TcpListener.ListenerContext context = new TcpListener.ListenerContext(
                 (loop, address, timeout, handler) -> {
-                    throw new AssertionError("no client is there to be connected");
+                    throw new AssertionError("no connection attempt is expected");
                 },
                 refusing -> {},
-                new NodeConnections(),
-                new Agent(),
+                new NodeConnectionCounter(),
+                new FakePrimaryProbe(),
                 timer,
                 System::nanoTime);
-        ReadWriteRoute coming = new ReadWriteRoute(
-                2, Optional.of(node), ReadWriteRoute.Standing.COMES, Optional.of(new Endpoint("127.0.0.1", 9401)));
+        ReadWriteRoute promoting = new ReadWriteRoute(
+                2,
+                Optional.of(node),
+                ReadWriteRoute.PrimaryAvailability.PROMOTING,
+                Optional.of(new Endpoint("127.0.0.1", 9401)));
         ListenerMeters meters = new ListenerMeters(id, new SimpleMeterRegistry());
-        return new TcpListener(id, new Places(), surroundings, meters, coming, Listeners.NONE);
+        return new TcpListener(id, new ConnectionCounter(), context, meters, promoting, Listeners.NONE);
     }
 }

@@ -11,25 +11,25 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 
 class TcpSettingsTest {
 
-    private static TcpSettings bound(Map<String, String> properties) {
+    private static TcpSettings bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties))
                 .bindOrCreate("holdfast.gateway.tcp", TcpSettings.class);
     }
 
     @Test
     void listensOnAllAddressesByDefault() {
-        assertThat(bound(Map.of()).address()).isEmpty();
+        assertThat(bind(Map.of()).address()).isEmpty();
     }
 
     @Test
-    void believesNobodyByDefaultAndWaitsFiveSecondsForAHeader() {
-        assertThat(bound(Map.of()).proxyProtocol())
+    void defaultsToNoTrustedProxiesAndFiveSecondHeaderTimeout() {
+        assertThat(bind(Map.of()).proxyProtocol())
                 .isEqualTo(new TcpSettings.ProxyProtocol(List.of(), Duration.ofSeconds(5)));
     }
 
     @Test
-    void takesTheAddressesOfLoadBalancers() {
-        assertThat(bound(Map.of(
+    void bindsProxyProtocolSettings() {
+        assertThat(bind(Map.of(
                                 "holdfast.gateway.tcp.proxy-protocol.trusted", "10.0.0.0/8,fd00::1",
                                 "holdfast.gateway.tcp.proxy-protocol.timeout", "1s"))
                         .proxyProtocol())
@@ -37,8 +37,8 @@ class TcpSettingsTest {
     }
 
     @Test
-    void takesAnAddress() {
-        assertThat(bound(Map.of("holdfast.gateway.tcp.address", "127.0.0.1")).address())
+    void bindsAddress() {
+        assertThat(bind(Map.of("holdfast.gateway.tcp.address", "127.0.0.1")).address())
                 .isEqualTo("127.0.0.1");
     }
 }

@@ -1,4 +1,4 @@
-/** What the failures of a cluster's nodes are worth while the clusters that it depends on are down; pure. */
+/** Decides whether a node's failures count while a dependency of its cluster is down. Has no side effects. */
 @NullMarked
 package dev.holdfast.health.dependency;
 

@@ -4,7 +4,7 @@ import dev.holdfast.api.NodeHealthView;
 import dev.holdfast.api.NodeHealthView.ObserverEvidence;
 import dev.holdfast.api.ObserverView;
 import dev.holdfast.health.observer.LocalObserver;
-import dev.holdfast.health.opinion.Standing;
+import dev.holdfast.health.opinion.NodeCheckState;
 import dev.holdfast.health.verdict.VerdictDecider;
 import dev.holdfast.health.verdict.VerdictDecision;
 import dev.holdfast.health.verdict.VerdictSnapshot;
@@ -14,11 +14,11 @@ import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -33,17 +33,17 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows what the observers hold and why, and takes hints to look again. */
+/** Serves verdicts, opinions and their evidence, and accepts hints to check a node again. */
 @RestController
 @Tag(name = "Health")
 class NodeHealthController {
 
     private final ClusterStateStore store;
-    private final LocalObserver local;
+    private final LocalObserver localObserver;
 
-    NodeHealthController(ClusterStateStore store, LocalObserver local) {
+    NodeHealthController(ClusterStateStore store, LocalObserver localObserver) {
         this.store = store;
-        this.local = local;
+        this.localObserver = localObserver;
     }
 
     @Operation(
@@ -52,7 +52,7 @@ class NodeHealthController {
             description = "Returns the verdict, the decision rule and the evidence of each observer.")
     @GetMapping("/api/v1/nodes/{id}/health")
     NodeHealthView health(@PathVariable NodeId id) {
-        return store.read(view -> explain(view, Nodes.node(view, id)));
+        return store.read(view -> explain(view, NodeLookup.requireNode(view, id)));
     }
 
     @Operation(operationId = "listObservers", summary = "List observers")
@@ -76,11 +76,11 @@ class NodeHealthController {
     @PostMapping("/api/v1/nodes/{id}/hints")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void hint(@PathVariable NodeId id) {
-        // The store is asked about strangers only: hints must be cheap, and arrive above all when much is broken.
-        if (!local.knows(id)) {
-            store.read(view -> Nodes.node(view, id));
+        // Query the store only for unknown nodes. Hints must be cheap, because most of them arrive during outages.
+        if (!localObserver.isKnownNode(id)) {
+            store.read(view -> NodeLookup.requireNode(view, id));
         }
-        local.hint(id);
+        localObserver.hint(id);
     }
 
     private NodeHealthView explain(StateView view, Node node) {
@@ -89,14 +89,14 @@ class NodeHealthController {
         Optional<NodeHealth> health = view.health(node.id());
         VerdictDecision decision =
                 VerdictDecider.decide(new VerdictSnapshot(node.id(), view.now(), observers, opinions, health));
-        HealthCheck check = Nodes.check(view, node);
-        HealthRule.Grounds grounds = new HealthRule.Grounds(
+        HealthCheck check = NodeLookup.healthCheck(view, node);
+        HealthRuleExplainer.Context context = new HealthRuleExplainer.Context(
                 check,
-                local.standing(node.id()).orElse(Standing.NEW),
-                // This observer knows the very time, if it is one of those that ask it of the node.
-                HealthRule.dampedUntil(check, decision.tally(), opinions, view.now())
-                        .map(latest -> local.dampedUntil(node.id()).orElse(latest)),
-                local.dependence(node.cluster()));
+                localObserver.checkState(node.id()).orElse(NodeCheckState.NEW),
+                // This observer knows the exact time if it damps the node itself.
+                HealthRuleExplainer.dampedUntil(check, decision.tally(), opinions, view.now())
+                        .map(latest -> localObserver.dampedUntil(node.id()).orElse(latest)),
+                localObserver.dependencyStatus(node.cluster()));
         HealthStatus status = health.map(NodeHealth::status).orElse(HealthStatus.UNKNOWN);
         Map<ObserverId, NodeOpinion> byObserver =
                 opinions.stream().collect(Collectors.toMap(NodeOpinion::observer, Function.identity()));
@@ -108,12 +108,12 @@ class NodeHealthController {
                 health.filter(NodeHealth::degraded).isPresent(),
                 health.map(NodeHealth::incarnation).orElse(0L),
                 health.map(NodeHealth::since),
-                HealthRule.inWords(decision.tally(), grounds),
+                HealthRuleExplainer.describe(decision.tally(), context),
                 decision.reason(),
                 decision.tally().quorum(),
-                HealthRule.nextDeadline(status, view.now(), grounds),
-                grounds.dampedUntil(),
-                grounds.dependence().lost(),
+                HealthRuleExplainer.nextDeadline(status, view.now(), context),
+                context.dampedUntil(),
+                context.dependencyStatus().unavailable(),
                 observers.stream()
                         .map(observer -> evidence(
                                 node.id(),
@@ -124,7 +124,8 @@ class NodeHealthController {
     }
 
     private ObserverEvidence evidence(NodeId node, Observer observer, boolean votes, Optional<NodeOpinion> opinion) {
-        Optional<ProbeResult> lastProbe = observer.id().equals(local.id()) ? local.lastProbe(node) : Optional.empty();
+        Optional<ProbeResult> lastProbe =
+                observer.id().equals(localObserver.id()) ? localObserver.lastProbe(node) : Optional.empty();
         return new ObserverEvidence(
                 observer.id(),
                 observer.location(),

@@ -2,10 +2,10 @@ package dev.holdfast.health.evidence;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.NodeHeartbeats;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.http.HttpStatus;
@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Takes the heartbeats of nodes; every observer learns of them from the store. */
+/** Accepts node heartbeats. Observers read them from the store. */
 @RestController
 @Tag(name = "Health")
 class NodeHeartbeatController {
@@ -33,14 +33,15 @@ class NodeHeartbeatController {
             description = "For clusters whose `check.type` is `HEARTBEAT`. Retry on 503.")
     @PutMapping("/api/v1/nodes/{id}/heartbeat")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void beat(@PathVariable NodeId id) {
-        CheckType type =
-                store.read(view -> Nodes.check(view, Nodes.node(view, id))).type();
+    void recordHeartbeat(@PathVariable NodeId id) {
+        CheckType type = store.read(view -> NodeLookup.healthCheck(view, NodeLookup.requireNode(view, id)))
+                .type();
         if (type != CheckType.HEARTBEAT) {
             throw new ProblemException(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,
-                    "Node " + id + " is checked by " + type + ". Declare check.type HEARTBEAT for its cluster first.");
+                    "Node " + id + " does not accept heartbeats: check.type of its cluster must be HEARTBEAT (got "
+                            + type + ").");
         }
-        heartbeats.beat(id);
+        heartbeats.recordHeartbeat(id);
     }
 }

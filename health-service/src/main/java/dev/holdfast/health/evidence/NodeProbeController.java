@@ -5,8 +5,8 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.health.observer.LocalObserver;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
@@ -14,20 +14,20 @@ import java.util.concurrent.TimeoutException;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Checks nodes on request. */
+/** Checks nodes on demand. */
 @RestController
 @Tag(name = "Health")
 class NodeProbeController implements NodeProbeApi {
 
-    /** Beyond a check under way and one after it. */
-    private static final Duration SLACK = Duration.ofSeconds(2);
+    /** Added to the time for one in-flight check and the requested one. */
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
     private final ClusterStateStore store;
-    private final LocalObserver local;
+    private final LocalObserver localObserver;
 
-    NodeProbeController(ClusterStateStore store, LocalObserver local) {
+    NodeProbeController(ClusterStateStore store, LocalObserver localObserver) {
         this.store = store;
-        this.local = local;
+        this.localObserver = localObserver;
     }
 
     @Operation(operationId = "probeNode", summary = "Probe a node", description = """
@@ -35,16 +35,16 @@ class NodeProbeController implements NodeProbeApi {
             node.""")
     @Override
     public ProbeResult probe(@PathVariable NodeId id) {
-        Duration timeout =
-                store.read(view -> Nodes.check(view, Nodes.node(view, id))).timeout();
-        return local.checkNow(id)
-                .timeout(timeout.multipliedBy(2).plus(SLACK))
+        Duration timeout = store.read(view -> NodeLookup.healthCheck(view, NodeLookup.requireNode(view, id)))
+                .timeout();
+        return localObserver
+                .checkNow(id)
+                .timeout(timeout.multipliedBy(2).plus(TIMEOUT_MARGIN))
                 .onErrorMap(
                         TimeoutException.class,
-                        late -> unavailable("The check of node " + id + " didn't end in time. Try again."))
+                        timedOut -> unavailable("The check of node " + id + " timed out. Retry the request."))
                 .blockOptional()
-                .orElseThrow(
-                        () -> unavailable("This observer doesn't know node " + id + " yet. Try again in a second."));
+                .orElseThrow(() -> unavailable("This observer has not loaded node " + id + " yet. Retry in a second."));
     }
 
     private static ProblemException unavailable(String detail) {

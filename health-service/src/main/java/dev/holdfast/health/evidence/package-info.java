@@ -1,4 +1,4 @@
-/** The API that shows what is held of a node and why, and takes requests to look again. */
+/** The API that explains a node's health and accepts requests to check it again. */
 @NullMarked
 package dev.holdfast.health.evidence;
 

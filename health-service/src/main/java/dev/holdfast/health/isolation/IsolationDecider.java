@@ -1,72 +1,75 @@
 package dev.holdfast.health.isolation;
 
-import dev.holdfast.health.isolation.Isolation.Connected;
-import dev.holdfast.health.isolation.Isolation.CutOff;
-import dev.holdfast.health.isolation.Isolation.InDoubt;
+import dev.holdfast.health.isolation.IsolationDecision.Connected;
+import dev.holdfast.health.isolation.IsolationDecision.Isolated;
+import dev.holdfast.health.isolation.IsolationDecision.Undecided;
 import java.util.List;
 
 /**
- * Tells a cut of the observer's own network from the failure of nodes.
+ * Distinguishes a partition of the observer from node failures.
  *
- * <p>A cut shows in failing checks long before the first node has failed often enough to be DOWN, so it counts nodes that
- * have begun to fail, and it is asked before each opinion turns DOWN: none slips out ahead of it. Only checks
- * made since the failure in question began are evidence. While the others could still tip the balance it is in
- * doubt and asks for them, and only when its patience is over it makes do with those that it has.
+ * <p>A partition causes failed checks long before any node reaches its failure threshold. The decider therefore counts
+ * the nodes that have begun to fail, and it runs before every change of an opinion to DOWN. Only checks that started
+ * after the failures began are evidence. While unchecked nodes could change the result, the decider requests checks of
+ * them. When the wait times out, it decides on the available checks.
  *
- * <p>An isolated observer rejoins when at least half of what it holds UP has answered since. It also rejoins when nodes that
- * have failed without a break for long are all that is missing for that, while another has answered every check for as
- * long: a network that is cut for that long and lets some nodes through is less likely than nodes lost for good, and an
- * observer that waited for them would wait for ever.
+ * <p>An isolated observer rejoins when at least half of its UP nodes have responded since it became isolated. It also
+ * rejoins when only persistently failing nodes prevent that, and another node has responded to every check for equally
+ * long. Such a long partial partition is less likely than permanently lost nodes, for which the observer would wait
+ * forever.
  */
 public final class IsolationDecider {
 
-    /** More nodes are not checked at once to tell whether an observer is cut off. */
-    public static final int LOOK_AROUND_LIMIT = 200;
+    /** Maximum number of nodes that are checked at once to detect isolation. */
+    public static final int MAX_EXTRA_CHECKS = 200;
 
     private IsolationDecider() {}
 
-    public static Isolation decide(IsolationSnapshot snapshot) {
-        return snapshot.isolated() ? whetherToRejoin(snapshot) : whetherCutOff(snapshot);
+    public static IsolationDecision decide(IsolationSnapshot snapshot) {
+        return snapshot.isolated() ? decideRejoin(snapshot) : decideIsolation(snapshot);
     }
 
-    private static Isolation whetherCutOff(IsolationSnapshot snapshot) {
-        int held = snapshot.outlook().held();
-        int failing = snapshot.outlook().failingSuddenly();
-        if (held < snapshot.settings().minimumTargets()) {
-            return new Connected(failing, held);
+    private static IsolationDecision decideIsolation(IsolationSnapshot snapshot) {
+        int total = snapshot.reachability().total();
+        int failing = snapshot.reachability().failingSuddenly();
+        if (total < snapshot.settings().minimumTargets()) {
+            return new Connected(failing, total);
         }
-        if (isMajority(failing, held)) {
-            return new CutOff(failing, held);
+        if (isMajority(failing, total)) {
+            return new Isolated(failing, total);
         }
-        List<Sight> unchecked = snapshot.outlook().uncheckedSince(snapshot.doubtSince());
-        if (!isMajority(failing + unchecked.size(), held)) {
-            return new Connected(failing, held);
+        List<NodeReachability> unchecked = snapshot.reachability().uncheckedSince(snapshot.suspectedSince());
+        if (!isMajority(failing + unchecked.size(), total)) {
+            return new Connected(failing, total);
         }
-        if (snapshot.patient()) {
-            return new InDoubt(
-                    unchecked.stream().limit(LOOK_AROUND_LIMIT).map(Sight::node).toList());
+        if (snapshot.canWait()) {
+            return new Undecided(unchecked.stream()
+                    .limit(MAX_EXTRA_CHECKS)
+                    .map(NodeReachability::node)
+                    .toList());
         }
-        int checked = held - unchecked.size();
-        return isMajority(failing, checked) ? new CutOff(failing, held) : new Connected(failing, held);
+        int checked = total - unchecked.size();
+        return isMajority(failing, checked) ? new Isolated(failing, total) : new Connected(failing, total);
     }
 
-    private static Isolation whetherToRejoin(IsolationSnapshot snapshot) {
-        Outlook outlook = snapshot.outlook();
-        int held = outlook.held();
-        int failing = (int) outlook.sights().stream()
-                .filter(sight -> sight.failingSince().isPresent() || !sight.checkedSince(snapshot.doubtSince()))
+    private static IsolationDecision decideRejoin(IsolationSnapshot snapshot) {
+        ReachabilitySummary summary = snapshot.reachability();
+        int total = summary.total();
+        int failing = (int) summary.nodes().stream()
+                .filter(node -> node.failingSince().isPresent() || !node.wasCheckedSince(snapshot.suspectedSince()))
                 .count();
-        if (!isMajority(failing, held)) {
-            return new Connected(failing, held);
+        if (!isMajority(failing, total)) {
+            return new Connected(failing, total);
         }
-        int lost = (int) outlook.sights().stream()
-                .filter(sight -> sight.failsLastingly(outlook.now()))
+        int lost = (int) summary.nodes().stream()
+                .filter(node -> node.isFailingPersistently(summary.now()))
                 .count();
-        boolean others = outlook.sights().stream()
-                .anyMatch(sight -> sight.checkedSince(snapshot.doubtSince()) && sight.answersLastingly(outlook.now()));
-        return others && !isMajority(failing - lost, held - lost)
-                ? new Connected(failing, held)
-                : new CutOff(failing, held);
+        boolean hasStableNode = summary.nodes().stream()
+                .anyMatch(node -> node.wasCheckedSince(snapshot.suspectedSince())
+                        && node.isRespondingPersistently(summary.now()));
+        return hasStableNode && !isMajority(failing - lost, total - lost)
+                ? new Connected(failing, total)
+                : new Isolated(failing, total);
     }
 
     private static boolean isMajority(int part, int whole) {

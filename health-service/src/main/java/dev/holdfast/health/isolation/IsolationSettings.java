@@ -3,9 +3,9 @@ package dev.holdfast.health.isolation;
 import java.time.Duration;
 
 /**
- * When an observer holds itself for cut off.
+ * Thresholds for isolation detection.
  *
- * @param window how recently nodes must have begun to fail to count as failing suddenly
- * @param minimumTargets with fewer nodes held UP than this, their failures are believed
+ * @param window how recently a node must have begun to fail for the failure to count as sudden
+ * @param minimumTargets with fewer UP nodes than this, failures are always attributed to the nodes
  */
 public record IsolationSettings(Duration window, int minimumTargets) {}

@@ -3,12 +3,15 @@ package dev.holdfast.health.isolation;
 import java.time.Duration;
 
 /**
- * What an observer has before it when it is about to hold a node DOWN, or wonders whether it may rejoin.
+ * The input for an isolation decision, made before an observer marks a node DOWN or rejoins.
  *
- * @param isolated whether it holds itself for cut off already
- * @param doubtSince when the failures began that raise the question, or when it became isolated; what was checked
- *     before says nothing about it
- * @param patient whether it may still wait for more checks before it decides
+ * @param isolated whether the observer is already isolated
+ * @param suspectedSince when the failures began, or when the observer became isolated; earlier checks are not evidence
+ * @param canWait whether the decision can still wait for more checks
  */
 public record IsolationSnapshot(
-        Outlook outlook, boolean isolated, Duration doubtSince, boolean patient, IsolationSettings settings) {}
+        ReachabilitySummary reachability,
+        boolean isolated,
+        Duration suspectedSince,
+        boolean canWait,
+        IsolationSettings settings) {}

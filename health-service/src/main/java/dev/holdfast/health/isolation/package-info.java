@@ -1,4 +1,6 @@
-/** How an observer tells that it is cut off itself, rather than that the world has died; pure. */
+/**
+ * Detects that an observer is partitioned from the nodes, as opposed to the nodes having failed. Has no side effects.
+ */
 @NullMarked
 package dev.holdfast.health.isolation;
 

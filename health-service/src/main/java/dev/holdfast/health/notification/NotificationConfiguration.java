@@ -12,16 +12,16 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Gives the notifications their webhooks, threads and sockets. */
+/** Wires the webhooks, threads and HTTP client for notifications. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(NotificationSettings.class)
 class NotificationConfiguration {
 
-    /** What a replica may take beside one delivery, for the store, before another takes over from it. */
+    /** Time allowed for store access, in addition to one delivery, before another replica takes over. */
     private static final Duration LEASE_MARGIN = Duration.ofSeconds(10);
 
     @Bean
-    Notifications notifications(
+    NotificationDispatcher notifications(
             NotificationSettings settings,
             ClusterStateStore store,
             Leases leases,
@@ -33,10 +33,10 @@ class NotificationConfiguration {
                 .build();
         WebhookSender sender = new WebhookSender(http, HoldfastJson.jsonMapper(), settings.timeout());
         List<WebhookDelivery> deliveries = settings.webhooks().stream()
-                .map(webhook ->
-                        new WebhookDelivery(webhook, store, sender, settings.giveUpAfter(), System::nanoTime, meters))
+                .map(webhook -> new WebhookDelivery(
+                        webhook, store, sender, settings.maxRetryDuration(), System::nanoTime, meters))
                 .toList();
-        return new Notifications(
+        return new NotificationDispatcher(
                 deliveries,
                 store,
                 leases,

@@ -22,11 +22,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Who is told of what the journal states.
+ * Settings for sending journal events to webhooks.
  *
- * @param webhooks default: none
- * @param timeout of one delivery
- * @param giveUpAfter how long a delivery is tried again before the event is left out, loudly
+ * @param webhooks the receivers; none by default
+ * @param timeout timeout of one delivery attempt
+ * @param maxRetryDuration how long a delivery is retried before the event is dropped and an error is logged
  */
 @Validated
 @ConfigurationProperties("holdfast.notifications")
@@ -37,28 +37,29 @@ public record NotificationSettings(
         Duration timeout,
 
         @DefaultValue("1h") @DurationMin(seconds = 1) @DurationMax(days = 7)
-        Duration giveUpAfter) {
+        Duration maxRetryDuration) {
 
     public NotificationSettings {
         webhooks = List.copyOf(webhooks);
         Set<URI> urls = new HashSet<>();
         for (Webhook webhook : webhooks) {
             if (!urls.add(webhook.url())) {
-                throw new IllegalArgumentException("holdfast.notifications.webhooks names " + webhook.host()
-                        + " twice with the same URL; list all its events in one");
+                throw new IllegalArgumentException("holdfast.notifications.webhooks has a duplicate URL for "
+                        + webhook.host() + "; list all of its events in one entry");
             }
         }
     }
 
     /**
-     * One receiver.
+     * A webhook receiver.
      *
-     * @param url where events are POSTed to; {@code http} or {@code https}. A {@code user:password@} in it is sent as basic
-     *     authentication
-     * @param secret signs what is sent; without one it goes unsigned
-     * @param events the types that are sent; default: nodes that become healthy, degraded, unhealthy or unknown, observers lost or isolated,
-     *     regions that have failed
-     * @param regions whose events are sent, and those of their nodes; what is about no region is sent in any case. Default: all
+     * @param url the {@code http} or {@code https} URL that events are posted to. A {@code user:password@} part is sent
+     *     as basic authentication
+     * @param secret the key that signs requests; without it, they are unsigned
+     * @param events the event types to send. The default is node health changes, lost or isolated observers, and region
+     *     failures
+     * @param regions the regions whose events are sent, including those of their nodes; all by default. Events without
+     *     a region are always sent
      */
     public record Webhook(
             @NotNull URI url,
@@ -72,7 +73,7 @@ public record NotificationSettings(
                 "OBSERVER_LOST",
                 "OBSERVER_BECAME_ISOLATED",
                 "REGION_FAILED",
-                "REGION_KEPT"
+                "REGION_FAILOVER_SKIPPED"
             })
             Set<EventType> events,
 
@@ -81,29 +82,30 @@ public record NotificationSettings(
         public Webhook {
             if (url == null || url.getHost() == null || !Set.of("http", "https").contains(url.getScheme())) {
                 throw new IllegalArgumentException(
-                        "holdfast.notifications.webhooks[].url must be such as https://alerts.example.com/hook");
+                        "holdfast.notifications.webhooks[].url must be an http or https URL with a host, "
+                                + "such as https://alerts.example.com/hook");
             }
             events = Set.copyOf(events);
             regions = Set.copyOf(regions);
         }
 
-        /** Names this receiver's place in the journal. Made of the URL, which may be secret, so only of its hash. */
-        String consumer() {
+        /** Returns the name of this receiver's journal cursor. It is a hash, because the URL may be secret. */
+        String consumerId() {
             try {
                 byte[] hash = MessageDigest.getInstance("SHA-256")
                         .digest(url.toString().getBytes(StandardCharsets.UTF_8));
                 return "webhook-" + HexFormat.of().formatHex(hash, 0, 8);
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java platform has SHA-256", e);
+                throw new IllegalStateException("SHA-256 is not available", e);
             }
         }
 
-        /** For logs and metrics: the URL without its credentials, path and query, which may be secret. */
+        /** Returns the URL for logs and metrics, without the credentials, path and query, which may be secret. */
         String host() {
             return url.getScheme() + "://" + url.getHost() + (url.getPort() == -1 ? "" : ":" + url.getPort());
         }
 
-        /** The user and password in the URL. */
+        /** Returns the user and password from the URL. */
         Optional<String> credentials() {
             return Optional.ofNullable(url.getUserInfo());
         }

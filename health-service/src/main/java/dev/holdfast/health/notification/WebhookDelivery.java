@@ -4,9 +4,9 @@ import dev.holdfast.health.notification.NotificationSettings.Webhook;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
-import dev.holdfast.model.topology.Node;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -19,33 +19,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works one webhook through the journal, in order, at least once each. Its place is kept in the store and moved only
- * under the lease, so that another replica goes on where this one stopped. Not safe for use by many threads.
+ * Delivers journal events to one webhook, in order and at least once. The cursor is persisted in the store and advances
+ * only under the lease, so another replica can resume from it. Not thread-safe.
  */
 final class WebhookDelivery {
 
     private static final Logger log = LoggerFactory.getLogger(WebhookDelivery.class);
 
-    private static final int EVENTS_READ = 200;
+    private static final int BATCH_SIZE = 200;
 
-    private static final Duration FIRST_RETRY = Duration.ofMillis(500);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
 
-    private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
     private final Webhook webhook;
     private final ClusterStateStore store;
     private final WebhookSender sender;
-    private final Duration giveUpAfter;
+    private final Duration maxRetryDuration;
     private final LongSupplier nanoClock;
     private final Counter delivered;
     private final Counter failed;
-    private final Counter givenUp;
+    private final Counter aborted;
 
-    /** Held in memory while a new installation's journal is empty and the store can't tell "at its start" from "never". */
+    /**
+     * Cached because, while the journal is empty, the store cannot distinguish a cursor at the start from a missing
+     * one.
+     */
     @Nullable
-    private Revision begunAt;
+    private Revision initialCursor;
 
-    private Revision failing = Revision.NONE;
+    private Revision failingRevision = Revision.NONE;
     private long failingSince;
     private int failures;
 
@@ -53,21 +56,21 @@ final class WebhookDelivery {
             Webhook webhook,
             ClusterStateStore store,
             WebhookSender sender,
-            Duration giveUpAfter,
+            Duration maxRetryDuration,
             LongSupplier nanoClock,
             MeterRegistry meters) {
         this.webhook = webhook;
         this.store = store;
         this.sender = sender;
-        this.giveUpAfter = giveUpAfter;
+        this.maxRetryDuration = maxRetryDuration;
         this.nanoClock = nanoClock;
         this.delivered = counter(meters, "delivered");
         this.failed = counter(meters, "failed");
-        this.givenUp = counter(meters, "given_up");
+        this.aborted = counter(meters, "aborted");
     }
 
-    String consumer() {
-        return webhook.consumer();
+    String consumerId() {
+        return webhook.consumerId();
     }
 
     Webhook webhook() {
@@ -75,47 +78,46 @@ final class WebhookDelivery {
     }
 
     /**
-     * Delivers what there is, until there is no more or a delivery fails. Throws a {@link dev.holdfast.platform.store.LeaseLostException} as soon as
-     * another replica has the lease.
+     * Delivers pending events until none are left or a delivery fails.
      *
-     * @param renewal asked before each attempt, so that the lease need outlast one attempt only
-     * @return how long to wait before the next attempt; zero when there may be more to deliver at once, and empty when
-     *     everything has been delivered
+     * @param renewLease called before each attempt, so that the lease has to outlast only one attempt
+     * @return the delay before the next attempt; zero if more events may be pending, and empty if all were delivered
+     * @throws dev.holdfast.platform.store.LeaseLostException if another replica has acquired the lease
      */
-    Optional<Duration> deliver(Supplier<Lease> renewal) throws InterruptedException {
-        Lease lease = renewal.get();
-        Revision held = begin(lease);
-        Optional<List<JournalEvent>> events = store.read(view -> view.eventsAfter(held, EVENTS_READ));
+    Optional<Duration> deliver(Supplier<Lease> renewLease) throws InterruptedException {
+        Lease lease = renewLease.get();
+        Revision cursor = loadCursor(lease);
+        Optional<List<JournalEvent>> events = store.read(view -> view.eventsAfter(cursor, BATCH_SIZE));
         if (events.isEmpty()) {
-            Revision newest = store.read(view -> view.revision());
+            Revision latest = store.read(view -> view.revision());
             log.error(
-                    "webhook {}: events after revision {} were pruned before they were delivered; going on from {}",
+                    "webhook {}: events after revision {} were pruned before delivery; continuing from revision {}",
                     webhook.host(),
-                    held,
-                    newest);
-            givenUp.increment();
-            advance(lease, newest);
+                    cursor,
+                    latest);
+            aborted.increment();
+            advanceCursor(lease, latest);
             return Optional.of(Duration.ZERO);
         }
-        Revision passed = held;
+        Revision processed = cursor;
         for (JournalEvent event : events.get()) {
-            if (isFor(event.entry())) {
-                lease = renewal.get();
+            if (matchesFilter(event.entry())) {
+                lease = renewLease.get();
                 Optional<Duration> retry = attempt(event);
                 if (retry.isPresent()) {
-                    advance(lease, passed);
+                    advanceCursor(lease, processed);
                     return retry;
                 }
-                advance(lease, event.revision());
+                advanceCursor(lease, event.revision());
             }
-            passed = event.revision();
+            processed = event.revision();
         }
-        advance(lease, passed);
-        return events.get().size() == EVENTS_READ ? Optional.of(Duration.ZERO) : Optional.empty();
+        advanceCursor(lease, processed);
+        return events.get().size() == BATCH_SIZE ? Optional.of(Duration.ZERO) : Optional.empty();
     }
 
-    /** A node that has been removed meanwhile is in no region. */
-    private boolean isFor(JournalEntry entry) {
+    /** A node that has since been deleted has no region. */
+    private boolean matchesFilter(JournalEntry entry) {
         return webhook.events().contains(entry.type())
                 && (webhook.regions().isEmpty()
                         || entry.region()
@@ -126,24 +128,24 @@ final class WebhookDelivery {
                                 .orElse(true));
     }
 
-    /** Where to go on from. A webhook that is new to the store begins at the newest event, not at the beginning of time. */
-    private Revision begin(Lease lease) {
-        Revision stored = store.read(view -> view.cursor(consumer()));
+    /** Returns the revision to resume from. A new webhook starts at the latest event. */
+    private Revision loadCursor(Lease lease) {
+        Revision stored = store.read(view -> view.cursor(consumerId()));
         if (!stored.equals(Revision.NONE)) {
             return stored;
         }
-        if (begunAt == null) {
-            begunAt = store.change(change -> {
+        if (initialCursor == null) {
+            initialCursor = store.change(change -> {
                 change.requireLease(lease);
-                change.advanceCursor(consumer(), change.revision());
+                change.advanceCursor(consumerId(), change.revision());
                 return change.revision();
             });
-            log.info("webhook {}: new here; it is sent what happens after revision {}", webhook.host(), begunAt);
+            log.info("webhook {}: registered; sending events after revision {}", webhook.host(), initialCursor);
         }
-        return begunAt;
+        return initialCursor;
     }
 
-    /** Sends the event. Empty when it is done with: delivered, or given up; else when to try again. */
+    /** Sends the event. Returns the retry delay, or empty if the event was delivered or dropped. */
     private Optional<Duration> attempt(JournalEvent event) throws InterruptedException {
         Optional<String> failure = sender.send(webhook, event);
         if (failure.isEmpty()) {
@@ -155,34 +157,34 @@ final class WebhookDelivery {
                         failures);
             }
             failures = 0;
-            failing = Revision.NONE;
+            failingRevision = Revision.NONE;
             delivered.increment();
             return Optional.empty();
         }
         failed.increment();
         long now = nanoClock.getAsLong();
-        if (!failing.equals(event.revision())) {
-            failing = event.revision();
+        if (!failingRevision.equals(event.revision())) {
+            failingRevision = event.revision();
             failingSince = now;
             failures = 0;
         }
         failures++;
-        if (now - failingSince >= giveUpAfter.toNanos()) {
+        if (now - failingSince >= maxRetryDuration.toNanos()) {
             log.error(
-                    "webhook {}: giving up on revision {} ({}) after {} failures in {}; the last: {}",
+                    "webhook {}: dropped revision {} ({}) after {} failures in {}; last error: {}",
                     webhook.host(),
                     event.revision(),
                     event.entry().message(),
                     failures,
-                    giveUpAfter,
+                    maxRetryDuration,
                     failure.get());
-            givenUp.increment();
+            aborted.increment();
             return Optional.empty();
         }
-        Duration delay = FIRST_RETRY.multipliedBy(1L << Math.min(failures - 1, 10));
-        Duration capped = delay.compareTo(LAST_RETRY) < 0 ? delay : LAST_RETRY;
+        Duration delay = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures - 1, 10));
+        Duration capped = delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF;
         log.warn(
-                "webhook {}: revision {} not delivered, {}; next attempt in {}",
+                "webhook {}: delivery of revision {} failed: {}; retrying in {}",
                 webhook.host(),
                 event.revision(),
                 failure.get(),
@@ -190,20 +192,20 @@ final class WebhookDelivery {
         return Optional.of(capped);
     }
 
-    private void advance(Lease lease, Revision to) {
-        if (!to.isAfter(store.read(view -> view.cursor(consumer())))) {
+    private void advanceCursor(Lease lease, Revision to) {
+        if (!to.isAfter(store.read(view -> view.cursor(consumerId())))) {
             return;
         }
         store.change(change -> {
             change.requireLease(lease);
-            change.advanceCursor(consumer(), to);
+            change.advanceCursor(consumerId(), to);
             return to;
         });
     }
 
     private Counter counter(MeterRegistry meters, String result) {
         return Counter.builder("holdfast.notifications")
-                .description("Deliveries of events to webhooks, by how they ended")
+                .description("Webhook deliveries, by result")
                 .tag("webhook", webhook.host())
                 .tag("result", result)
                 .register(meters);

@@ -18,13 +18,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Delivers one event to one webhook, once. */
+/** Makes a single attempt to deliver an event to a webhook. */
 final class WebhookSender {
 
-    /** {@code sha256=} and the HMAC-SHA256 of the body under the webhook's secret, in hexadecimal digits. */
+    /** Contains {@code sha256=} and the hex-encoded HMAC-SHA256 of the body, keyed with the webhook's secret. */
     static final String SIGNATURE_HEADER = "X-Holdfast-Signature";
 
-    /** The event's revision: the same on every delivery of an event, so that receivers can drop repetitions. */
+    /** Contains the event's revision, which is the same in every attempt, so receivers can drop duplicates. */
     static final String REVISION_HEADER = "X-Holdfast-Revision";
 
     private static final String HMAC = "HmacSHA256";
@@ -40,8 +40,8 @@ final class WebhookSender {
     }
 
     /**
-     * Returns nothing when the receiver took the event, or else why it didn't. It says so by its status alone, and has the
-     * timeout for it; whatever it sends after that is not waited for.
+     * Returns empty if the receiver accepted the event, or the reason for the failure. Only the response status counts,
+     * and it must arrive within the timeout. The body is not read.
      */
     Optional<String> send(Webhook webhook, JournalEvent event) throws InterruptedException {
         byte[] content = json.writeValueAsBytes(JournalEventView.of(event));
@@ -54,10 +54,10 @@ final class WebhookSender {
         webhook.credentials().ifPresent(user -> request.header("Authorization", "Basic " + base64(user)));
         try {
             HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-            // The request's timeout ends with the headers; a body that never ends would otherwise be waited for.
+            // The request timeout covers only the headers, so reading an endless body would block forever.
             response.body().close();
             int status = response.statusCode();
-            return status / 100 == 2 ? Optional.empty() : Optional.of("it answered " + status);
+            return status / 100 == 2 ? Optional.empty() : Optional.of("the receiver returned status " + status);
         } catch (IOException e) {
             return Optional.of(e.toString());
         }
@@ -73,7 +73,7 @@ final class WebhookSender {
             mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), HMAC));
             return HexFormat.of().formatHex(mac.doFinal(body));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
+            throw new IllegalStateException("HMAC-SHA256 is not available", e);
         }
     }
 }

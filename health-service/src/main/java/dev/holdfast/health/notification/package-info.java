@@ -1,4 +1,4 @@
-/** Webhooks that tell operations what the journal states. */
+/** Sends journal events to webhooks. */
 @NullMarked
 package dev.holdfast.health.notification;
 

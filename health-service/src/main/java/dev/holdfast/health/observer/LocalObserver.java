@@ -1,16 +1,16 @@
 package dev.holdfast.health.observer;
 
-import dev.holdfast.health.dependency.Dependence;
+import dev.holdfast.health.dependency.DependencyStatus;
 import dev.holdfast.health.isolation.IsolationSettings;
-import dev.holdfast.health.opinion.Standing;
-import dev.holdfast.health.watch.FormerLife;
+import dev.holdfast.health.opinion.NodeCheckState;
+import dev.holdfast.health.watch.RestoredState;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,8 +25,8 @@ import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 
 /**
- * This replica's own observer. It begins as soon as the store tells what it held in its former life, however long that
- * takes; until then it knows nothing.
+ * The observer of this replica. It starts once it has restored its previous opinions from the store, however long that
+ * takes. Until then, it knows no nodes.
  */
 public final class LocalObserver implements SmartLifecycle {
 
@@ -36,22 +36,23 @@ public final class LocalObserver implements SmartLifecycle {
 
     private final ObserverSettings settings;
     private final IsolationSettings isolation;
-    private final Surroundings world;
+    private final ObserverContext context;
     private final ThreadFactory threads;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     @Nullable
-    private volatile ObserverAtWork work;
+    private volatile ObserverRuntime runtime;
 
     @Nullable
     private ClusterStateReplica topology;
 
     private volatile boolean running;
 
-    LocalObserver(ObserverSettings settings, IsolationSettings isolation, Surroundings world, ThreadFactory threads) {
+    LocalObserver(
+            ObserverSettings settings, IsolationSettings isolation, ObserverContext context, ThreadFactory threads) {
         this.settings = settings;
         this.isolation = isolation;
-        this.world = world;
+        this.context = context;
         this.threads = threads;
     }
 
@@ -59,59 +60,64 @@ public final class LocalObserver implements SmartLifecycle {
         return settings.id();
     }
 
-    /** The newest check of the node by this observer. */
+    /** Returns this observer's latest check of the node. */
     public Optional<ProbeResult> lastProbe(NodeId node) {
-        return current().flatMap(observer -> observer.watch().lastProbe(node));
+        return current().flatMap(observer -> observer.tracker().lastProbe(node));
     }
 
-    /** What this observer's checks of the node come to. */
-    public Optional<Standing> standing(NodeId node) {
-        return current().flatMap(observer -> observer.watch().standing(node));
+    /** Returns the state derived from this observer's checks of the node. */
+    public Optional<NodeCheckState> checkState(NodeId node) {
+        return current().flatMap(observer -> observer.tracker().checkState(node));
     }
 
-    /** Until when a node that fell too often has to answer every check of this observer to be UP again. */
+    /** Returns until when a flapping node must pass every check of this observer to be UP again. */
     public Optional<Instant> dampedUntil(NodeId node) {
-        return current().flatMap(observer -> observer.watch().dampedUntil(node));
+        return current().flatMap(observer -> observer.tracker().dampedUntil(node));
     }
 
-    /** What it means for the checks of the cluster's nodes that it depends on others. */
-    public Dependence dependence(ClusterId cluster) {
-        return current().map(observer -> observer.watch().dependence(cluster)).orElse(Dependence.NONE);
+    /** Returns how the cluster's dependencies affect the checks of its nodes. */
+    public DependencyStatus dependencyStatus(ClusterId cluster) {
+        return current()
+                .map(observer -> observer.tracker().dependencyStatus(cluster))
+                .orElse(DependencyStatus.NONE);
     }
 
-    /** Whether there is such a node, as far as this observer has heard. */
-    public boolean knows(NodeId node) {
-        return current().filter(observer -> observer.knows(node)).isPresent();
+    /** Returns whether the node is in this observer's copy of the topology. */
+    public boolean isKnownNode(NodeId node) {
+        return current().filter(observer -> observer.isKnownNode(node)).isPresent();
     }
 
-    /** Checks the node now; the outcome counts as any other if this observer watches the node. Empty when this observer doesn't know the node. */
+    /**
+     * Checks the node now. The result counts as a regular check if the node is assigned to this observer. Empty if the
+     * node is unknown.
+     */
     public Mono<ProbeResult> checkNow(NodeId node) {
         return current().map(observer -> observer.checkNow(node)).orElseGet(Mono::empty);
     }
 
-    /** Checks the node soon, unless that has just been done. */
+    /** Checks the node soon, unless it just had an extra check. */
     public void hint(NodeId node) {
-        current().ifPresent(observer -> observer.checks().hint(List.of(node)));
+        current().ifPresent(observer -> observer.scheduler().hint(List.of(node)));
     }
 
     @Override
     public void start() {
         running = true;
-        threads.newThread(this::begin).start();
+        threads.newThread(this::initialize).start();
     }
 
     @Override
     public void stop() {
         running = false;
         stopped.countDown();
-        ClusterStateReplica following;
+        ClusterStateReplica replica;
         synchronized (this) {
-            following = topology;
+            replica = topology;
         }
-        if (following != null) {
-            following.close();
+        if (replica != null) {
+            replica.close();
         }
-        current().ifPresent(ObserverAtWork::dispose);
+        current().ifPresent(ObserverRuntime::dispose);
     }
 
     @Override
@@ -119,59 +125,59 @@ public final class LocalObserver implements SmartLifecycle {
         return running;
     }
 
-    private Optional<ObserverAtWork> current() {
-        return Optional.ofNullable(work);
+    private Optional<ObserverRuntime> current() {
+        return Optional.ofNullable(runtime);
     }
 
-    private void begin() {
-        Optional<FormerLife> former = Optional.empty();
-        boolean told = false;
-        while (former.isEmpty()) {
+    private void initialize() {
+        Optional<RestoredState> restored = Optional.empty();
+        boolean warned = false;
+        while (restored.isEmpty()) {
             try {
-                former = Optional.of(formerLife(settings, world));
+                restored = Optional.of(restoreState(settings, context));
             } catch (StoreUnavailableException e) {
-                if (!told) {
-                    log.warn("waiting for the cluster-state store before any node can be checked", e);
+                if (!warned) {
+                    log.warn("waiting for the cluster-state store before starting health checks", e);
                 }
-                told = true;
+                warned = true;
             } catch (RuntimeException e) {
-                log.error("this observer can't begin; trying again", e);
+                log.error("could not start the observer; retrying", e);
             }
-            if (former.isEmpty() && stoppedWithin(RETRY_DELAY)) {
+            if (restored.isEmpty() && awaitStop(RETRY_DELAY)) {
                 return;
             }
         }
-        begin(former.get());
+        initialize(restored.get());
     }
 
-    /** Shows the first sign of life, and returns what the store has of this observer. */
-    static FormerLife formerLife(ObserverSettings self, Surroundings world) {
-        world.store().change(change -> FormerLife.withdrawOutdated(self.id(), change));
-        world.registry().heartbeat(self.id(), self.location(), self.declared());
-        return world.store().read(view -> FormerLife.of(self.id(), view));
+    /** Sends the first heartbeat and returns this observer's stored state. */
+    static RestoredState restoreState(ObserverSettings self, ObserverContext context) {
+        context.store().change(change -> RestoredState.withdrawOutdated(self.id(), change));
+        context.registry().heartbeat(self.id(), self.location(), self.declared());
+        return context.store().read(view -> RestoredState.of(self.id(), view));
     }
 
-    private synchronized void begin(FormerLife former) {
+    private synchronized void initialize(RestoredState restored) {
         if (!running) {
             return;
         }
-        ObserverAtWork observer = new ObserverAtWork(settings, isolation, world, former);
-        ClusterStateReplica following =
-                new ClusterStateReplica(world.store(), ClusterState.EMPTY, threads, ClusterStateReplica.GATHERING);
-        following.onChange(observer::follow);
+        ObserverRuntime observer = new ObserverRuntime(settings, isolation, context, restored);
+        ClusterStateReplica replica =
+                new ClusterStateReplica(context.store(), ClusterState.EMPTY, threads, ClusterStateReplica.BATCH_DELAY);
+        replica.onChange(observer::applyState);
         observer.start();
-        following.start();
-        topology = following;
-        work = observer;
+        replica.start();
+        topology = replica;
+        runtime = observer;
         log.info(
-                "observer {} at {}, one of {}, begins with {} opinions",
+                "started observer {} at {} (one of {}) with {} restored opinions",
                 settings.id(),
                 settings.location(),
                 settings.declared(),
-                former.opinions().size());
+                restored.opinions().size());
     }
 
-    private boolean stoppedWithin(Duration delay) {
+    private boolean awaitStop(Duration delay) {
         try {
             return stopped.await(delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

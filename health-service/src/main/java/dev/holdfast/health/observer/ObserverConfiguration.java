@@ -18,19 +18,19 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
 
-/** Gives the observer real time, threads and sockets. */
+/** Wires the observer to the system clock, threads and sockets. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({ObserverSettings.class, IsolationDetection.class})
+@EnableConfigurationProperties({ObserverSettings.class, IsolationProperties.class})
 class ObserverConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(ObserverConfiguration.class);
 
-    /** One can check ten thousand nodes a second; the others help with handshakes of TLS, which take their time. */
+    /** One thread can check ten thousand nodes per second. The others share the expensive TLS handshakes. */
     private static final int NETWORK_THREADS = 3;
 
-    /** A check that times out while it connects fails once more when its connection is closed, which is no news. */
+    /** A check that times out while connecting fails again when its connection is closed. That error is expected. */
     ObserverConfiguration() {
-        Hooks.onErrorDropped(failure -> log.debug("after a check had ended", failure));
+        Hooks.onErrorDropped(failure -> log.debug("error after a check had completed", failure));
     }
 
     @Bean(destroyMethod = "dispose")
@@ -40,7 +40,7 @@ class ObserverConfiguration {
 
     @Bean
     Scheduler checkLoop(LoopResources probeLoops) {
-        return NettyProber.firstOf(probeLoops);
+        return NettyProber.firstEventLoop(probeLoops);
     }
 
     @Bean(destroyMethod = "dispose")
@@ -54,29 +54,30 @@ class ObserverConfiguration {
     }
 
     @Bean
-    OwnHeartbeat ownHeartbeat(ObserverRegistry registry, NodeHeartbeats nodes) {
-        return new OwnHeartbeat(registry, nodes, System::nanoTime);
+    HeartbeatTracker heartbeatTracker(ObserverRegistry registry, NodeHeartbeats nodes) {
+        return new HeartbeatTracker(registry, nodes, System::nanoTime);
     }
 
     @Bean
-    Prober prober(LoopResources probeLoops, Scheduler checkLoop, OwnHeartbeat ownHeartbeat) {
-        return new NettyProber(probeLoops, checkLoop, System::nanoTime, Clock.systemUTC(), ownHeartbeat::newestOfNodes);
+    Prober prober(LoopResources probeLoops, Scheduler checkLoop, HeartbeatTracker heartbeatTracker) {
+        return new NettyProber(
+                probeLoops, checkLoop, System::nanoTime, Clock.systemUTC(), heartbeatTracker::latestNodeHeartbeats);
     }
 
     @Bean
     LocalObserver localObserver(
             ObserverSettings settings,
-            IsolationDetection isolation,
+            IsolationProperties isolation,
             ClusterStateStore store,
-            OwnHeartbeat ownHeartbeat,
+            HeartbeatTracker heartbeatTracker,
             Prober prober,
             Scheduler checkLoop,
             Scheduler publishing,
             Scheduler heartbeats,
             MeterRegistry meters) {
-        Surroundings world = new Surroundings(
+        ObserverContext context = new ObserverContext(
                 store,
-                ownHeartbeat::beat,
+                heartbeatTracker::sendHeartbeat,
                 prober,
                 checkLoop,
                 publishing,
@@ -88,7 +89,7 @@ class ObserverConfiguration {
         return new LocalObserver(
                 settings,
                 isolation.settings(),
-                world,
+                context,
                 Thread.ofVirtual().name("observer-topology-", 0).factory());
     }
 }

@@ -11,16 +11,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Who this replica is among the observers.
+ * The identity of this replica among the observers.
  *
- * @param id unlike that of every other replica, and the same after each restart
- * @param location where it watches from, such as a region and zone; for people
- * @param declared how many observers the installation means to run; odd, so that a majority is always clear
+ * @param id unique among replicas and stable across restarts
+ * @param location a human-readable place that it checks from, such as a region and zone
+ * @param declared the intended number of observers; odd, so that a vote cannot be tied
  */
 @Validated
 @ConfigurationProperties("holdfast.health.observer")
 public record ObserverSettings(
-        @NotNull(message = "must be set: a stable name of this replica, such as \"health-1\"")
+        @NotNull(message = "must be set to a stable name for this replica, such as \"health-1\"")
         ObserverId id,
 
         @DefaultValue("unknown") @Size(min = 1, max = 200) String location,

@@ -1,4 +1,4 @@
-/** This replica's identity and signs of life, and what the loss of other observers entails. */
+/** The identity and heartbeat of this observer, and its reaction to the loss of other observers. */
 @NullMarked
 package dev.holdfast.health.observer;
 

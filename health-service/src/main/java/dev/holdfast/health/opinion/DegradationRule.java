@@ -4,21 +4,21 @@ import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.topology.HealthCheck;
 
 /**
- * How an UP opinion becomes a degraded one and a good one again: {@code fall} degraded checks in a row do the one, {@code
- * rise} good checks in a row the other. Failures belong to {@link OpinionRule}, and only end a row here.
+ * Decides when an UP opinion is degraded. {@code fall} consecutive degraded checks set the flag, and {@code rise}
+ * consecutive good checks clear it. Failures are handled by {@link OpinionRule} and only reset the count here.
  */
 public final class DegradationRule {
 
     private DegradationRule() {}
 
-    /** How many checks in a row now speak against what is held. */
-    public static int against(int before, boolean heldDegraded, ProbeOutcome outcome) {
-        boolean contrary = outcome.isSuccess() && (outcome == ProbeOutcome.DEGRADED) != heldDegraded;
+    /** Returns the new number of consecutive checks that contradict the current flag. */
+    public static int countContrary(int before, boolean degraded, ProbeOutcome outcome) {
+        boolean contrary = outcome.isSuccess() && (outcome == ProbeOutcome.DEGRADED) != degraded;
         return contrary ? before + 1 : 0;
     }
 
-    /** Whether so many are enough to change it. */
-    public static boolean turns(int against, boolean heldDegraded, HealthCheck check) {
-        return against >= (heldDegraded ? check.rise() : check.fall());
+    /** Returns whether that many contrary checks are enough to change the flag. */
+    public static boolean shouldToggle(int contraryChecks, boolean degraded, HealthCheck check) {
+        return contraryChecks >= (degraded ? check.rise() : check.fall());
     }
 }

@@ -1,4 +1,4 @@
-/** How the checks that one observer makes of a node become its opinion; pure. */
+/** Derives an observer's opinion of a node from its checks. Has no side effects. */
 @NullMarked
 package dev.holdfast.health.opinion;
 

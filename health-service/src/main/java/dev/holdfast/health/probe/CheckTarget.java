@@ -12,14 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A node to be checked.
+ * A node to check.
  *
- * @param address the node's own; at another one it is another node, whatever its id
- * @param tls by what gateways know the node; checks over TLS go by it where they don't say otherwise
+ * @param address the node's own address; a node with the same ID at another address is a different node
+ * @param tls the TLS settings that gateways use for the node; checks over TLS use them as defaults
  */
 public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, HealthCheck check, NodeTls tls) {
 
-    /** Of a cluster that declares no TLS. */
+    /** Creates a target for a cluster that declares no TLS. */
     public CheckTarget(NodeId node, ClusterId cluster, Endpoint address, HealthCheck check) {
         this(node, cluster, address, check, NodeTls.DEFAULT);
     }
@@ -29,21 +29,21 @@ public record CheckTarget(NodeId node, ClusterId cluster, Endpoint address, Heal
                 node.id(),
                 cluster.id(),
                 node.address(),
-                cluster.settings().check().in(node.region()),
+                cluster.settings().check().forRegion(node.region()),
                 cluster.settings().tls().orElse(NodeTls.DEFAULT));
     }
 
-    /** Where it is checked: at its own address, on the port that the check names. */
-    public Endpoint where() {
+    /** Returns the node's host with the check's port, which defaults to the node's port. */
+    public Endpoint checkAddress() {
         return new Endpoint(address.host(), check.port().orElse(address.port()));
     }
 
-    /** All nodes of all clusters, whatever their admin state. */
+    /** Returns the nodes of all clusters, regardless of their admin state. */
     public static Map<NodeId, CheckTarget> allIn(ClusterState state) {
         Map<NodeId, CheckTarget> targets = new HashMap<>();
-        for (ClusterState.Members members : state.clusters().values()) {
-            for (Node node : members.nodes()) {
-                targets.put(node.id(), of(members.cluster(), node));
+        for (ClusterState.ClusterSnapshot snapshot : state.clusters().values()) {
+            for (Node node : snapshot.nodes()) {
+                targets.put(node.id(), of(snapshot.cluster(), node));
             }
         }
         return Map.copyOf(targets);

@@ -2,11 +2,11 @@ package dev.holdfast.health.probe;
 
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.platform.store.NodeHeartbeats.Beat;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import io.netty.handler.codec.DecoderException;
 import java.net.ConnectException;
 import java.net.PortUnreachableException;
@@ -25,7 +25,7 @@ import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 import reactor.netty.resources.LoopResources;
 
-/** Checks by any {@link Protocol}. Name resolution, connecting, TLS and the answer share one timeout. */
+/** Runs checks with any {@link ProtocolProbe}. Name resolution, connecting, TLS and the response share one timeout. */
 public final class NettyProber implements Prober {
 
     static final int HEADER_LIMIT = 16 * 1024;
@@ -33,48 +33,54 @@ public final class NettyProber implements Prober {
     private final LongSupplier nanoClock;
     private final InstantSource clock;
     private final Scheduler timers;
-    private final Protocol http;
-    private final Protocol talk;
-    private final Protocol postgres;
-    private final Protocol grpc;
-    private final Protocol redis;
-    private final Protocol dns;
-    private final Protocol heartbeat;
+    private final ProtocolProbe http;
+    private final ProtocolProbe tcp;
+    private final ProtocolProbe postgres;
+    private final ProtocolProbe grpc;
+    private final ProtocolProbe redis;
+    private final ProtocolProbe dns;
+    private final ProtocolProbe heartbeat;
 
     /**
-     * @param loops on one of which checks had better begin: connections without TLS then belong to it
-     * @param heartbeats the last one of each node, from a store that takes new ones; may block
+     * Creates a prober.
+     *
+     * @param loops the event loops. Checks should start on one of them, which then owns their non-TLS connections
+     * @param heartbeats supplies each node's latest heartbeat from a store that accepts new ones; may block
      */
     public NettyProber(
             LoopResources loops,
             Scheduler timers,
             LongSupplier nanoClock,
             InstantSource clock,
-            Supplier<Map<NodeId, Beat>> heartbeats) {
+            Supplier<Map<NodeId, Heartbeat>> heartbeats) {
         this.nanoClock = nanoClock;
         this.clock = clock;
         this.timers = timers;
         HttpClient requests = HttpClient.create(ConnectionProvider.newConnection())
-                .runOn(Sockets.shared(loops), Sockets.NATIVE)
+                .runOn(SocketConnector.shared(loops), SocketConnector.NATIVE)
                 .disableRetry(true)
                 .followRedirect(false)
                 .resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL))
                 .httpResponseDecoder(decoder -> decoder.maxHeaderSize(HEADER_LIMIT))
                 .headers(headers ->
                         headers.set("User-Agent", "holdfast-health-check").set("Accept", "*/*"));
-        Sockets sockets = new Sockets(loops);
-        this.http = new HttpProtocol(sockets, IdleConversations.asManyAsAllowed());
-        this.talk = new TalkProtocol(sockets);
-        this.postgres = new SqlProtocol(new PostgresProtocol(sockets), timers);
-        this.grpc = new GrpcProtocol(requests);
-        this.redis = new RedisProtocol(sockets);
-        this.dns = new DnsProtocol(loops);
-        this.heartbeat = new HeartbeatProtocol(heartbeats, nanoClock);
+        SocketConnector connector = new SocketConnector(loops);
+        this.http = new HttpProbe(connector, ConnectionPool.withSystemLimit());
+        this.tcp = new TcpProbe(connector);
+        this.postgres = new SqlProbe(new PostgresProbe(connector), timers);
+        this.grpc = new GrpcProbe(requests);
+        this.redis = new RedisProbe(connector);
+        this.dns = new DnsProbe(loops);
+        this.heartbeat = new HeartbeatProbe(heartbeats, nanoClock);
     }
 
-    /** The first of these threads. What begins and counts checks there hands nothing over to another, which would cost more than a check. */
-    public static Scheduler firstOf(LoopResources loops) {
-        return Schedulers.fromExecutorService(loops.onClient(Sockets.NATIVE).next());
+    /**
+     * Returns the first event loop. Starting and recording checks on it avoids a thread handoff, which would cost more
+     * than the check.
+     */
+    public static Scheduler firstEventLoop(LoopResources loops) {
+        return Schedulers.fromExecutorService(
+                loops.onClient(SocketConnector.NATIVE).next());
     }
 
     @Override
@@ -83,31 +89,32 @@ public final class NettyProber implements Prober {
     }
 
     @Override
-    public Mono<ProbeResult> probeAnew(CheckTarget target) {
+    public Mono<ProbeResult> probeOnNewConnection(CheckTarget target) {
         return probe(target, true);
     }
 
-    private Mono<ProbeResult> probe(CheckTarget target, boolean anew) {
+    private Mono<ProbeResult> probe(CheckTarget target, boolean newConnection) {
         HealthCheck check = target.check();
         return Mono.defer(() -> {
             long started = nanoClock.getAsLong();
-            Line line = new Line(anew);
-            return protocol(check.type())
-                    .ask(target, line)
+            ConnectionState state = new ConnectionState(newConnection);
+            return probeFor(check.type())
+                    .execute(target, state)
                     .timeout(check.timeout(), timers)
-                    .onErrorResume(failure -> Mono.just(classify(failure, check, line)))
-                    .map(seen -> {
+                    .onErrorResume(failure -> Mono.just(classify(failure, check, state)))
+                    .map(output -> {
                         Duration latency = Duration.ofNanos(nanoClock.getAsLong() - started);
-                        Seen judged = seen.outcome().isSuccess() ? judge(seen, latency, check, line) : seen;
-                        return new ProbeResult(judged.outcome(), clock.instant(), latency, judged.detail());
+                        ProbeOutput evaluated =
+                                output.outcome().isSuccess() ? applyThresholds(output, latency, check, state) : output;
+                        return new ProbeResult(evaluated.outcome(), clock.instant(), latency, evaluated.detail());
                     });
         });
     }
 
-    private Protocol protocol(CheckType type) {
+    private ProtocolProbe probeFor(CheckType type) {
         return switch (type) {
             case HTTP, HTTPS -> http;
-            case TCP, TLS -> talk;
+            case TCP, TLS -> tcp;
             case POSTGRESQL -> postgres;
             case GRPC -> grpc;
             case REDIS -> redis;
@@ -116,46 +123,50 @@ public final class NettyProber implements Prober {
         };
     }
 
-    /** A good answer may have come too late, or with a certificate that expires soon. */
-    private Seen judge(Seen success, Duration latency, HealthCheck check, Line line) {
-        Seen seen = check.certificate()
-                .flatMap(certificate -> line.certificateExpires()
-                        .map(expires -> Certificates.judge(success, certificate, expires, clock.instant())))
+    /** Degrades or fails a successful check that was slow or whose certificate expires soon. */
+    private ProbeOutput applyThresholds(
+            ProbeOutput success, Duration latency, HealthCheck check, ConnectionState state) {
+        ProbeOutput output = check.certificate()
+                .flatMap(certificate -> state.certificateExpires()
+                        .map(expires -> CertificateExpiryRule.evaluate(success, certificate, expires, clock.instant())))
                 .orElse(success);
         boolean slow = check.degradedAfter()
                 .filter(bound -> latency.compareTo(bound) > 0)
                 .isPresent();
-        return slow && seen.outcome().isSuccess()
-                ? new Seen(ProbeOutcome.DEGRADED, "%s, after %d ms".formatted(seen.detail(), millis(latency)))
-                : seen;
+        return slow && output.outcome().isSuccess()
+                ? new ProbeOutput(ProbeOutcome.DEGRADED, "%s, after %d ms".formatted(output.detail(), millis(latency)))
+                : output;
     }
 
     /**
-     * By type, most special first: a connect timeout is a {@link ConnectException} too. A node that has accepted the
-     * connection and then lets it break has proven the path; one that then says nothing has not.
+     * Matches the most specific type first, because a connect timeout is also a {@link ConnectException}. A connection
+     * that is accepted and then breaks proves that the node is reachable. One that is accepted and stays silent does
+     * not.
      */
-    private static Seen classify(Throwable failure, HealthCheck check, Line line) {
+    private static ProbeOutput classify(Throwable failure, HealthCheck check, ConnectionState state) {
         return switch (failure) {
             case TimeoutException _
-            when line.heard().isPresent() ->
-                Seen.unexpected("answered %s, and nothing that is expected within %d ms"
-                        .formatted(line.heard().get(), millis(check.timeout())));
+            when state.partialResponse().isPresent() ->
+                ProbeOutput.unexpected("received %s, but not the expected response within %d ms"
+                        .formatted(state.partialResponse().get(), millis(check.timeout())));
             case TimeoutException _, io.netty.channel.ConnectTimeoutException _ ->
-                new Seen(ProbeOutcome.TIMEOUT, "no answer within %d ms".formatted(millis(check.timeout())));
-            case java.net.NoRouteToHostException _ -> new Seen(ProbeOutcome.UNREACHABLE, "no route to the node");
-            case ConnectException _, PortUnreachableException _ -> new Seen(ProbeOutcome.REFUSED, "connection refused");
-            case UnknownHostException _ -> new Seen(ProbeOutcome.UNREACHABLE, "the host name doesn't resolve");
-            case SSLException tls -> new Seen(ProbeOutcome.UNEXPECTED_ANSWER, "TLS failed: " + tls.getMessage());
-            // What the decoder throws at bytes that are not HTTP is one or the other.
-            case DecoderException answer ->
-                new Seen(ProbeOutcome.UNEXPECTED_ANSWER, "not understood: " + answer.getMessage());
-            case IllegalArgumentException answer ->
-                new Seen(ProbeOutcome.UNEXPECTED_ANSWER, "not understood: " + answer.getMessage());
+                new ProbeOutput(ProbeOutcome.TIMEOUT, "no response within %d ms".formatted(millis(check.timeout())));
+            case java.net.NoRouteToHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "no route to the node");
+            case ConnectException _, PortUnreachableException _ ->
+                new ProbeOutput(ProbeOutcome.REFUSED, "connection refused");
+            case UnknownHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "the host name does not resolve");
+            case SSLException tls ->
+                new ProbeOutput(ProbeOutcome.UNEXPECTED_RESPONSE, "TLS failed: " + tls.getMessage());
+            // The decoder throws one of these two for data that is not HTTP.
+            case DecoderException malformed ->
+                new ProbeOutput(ProbeOutcome.UNEXPECTED_RESPONSE, "malformed response: " + malformed.getMessage());
+            case IllegalArgumentException malformed ->
+                new ProbeOutput(ProbeOutcome.UNEXPECTED_RESPONSE, "malformed response: " + malformed.getMessage());
             default ->
-                line.accepted()
-                        ? new Seen(
-                                ProbeOutcome.UNEXPECTED_ANSWER, "accepted, and then the connection broke: " + failure)
-                        : new Seen(ProbeOutcome.UNREACHABLE, "no connection: " + failure);
+                state.isAccepted()
+                        ? new ProbeOutput(
+                                ProbeOutcome.UNEXPECTED_RESPONSE, "connection accepted and then broken: " + failure)
+                        : new ProbeOutput(ProbeOutcome.UNREACHABLE, "connection failed: " + failure);
         };
     }
 

@@ -11,14 +11,14 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Counts and times of checks. */
+/** Counters and timers for health checks. */
 public final class ProbeMetrics {
 
-    /** A tenth of the usual interval. */
+    /** A tenth of the default interval. */
     private static final Duration ON_TIME = Duration.ofMillis(100);
 
     private final Map<ProbeOutcome, Timer> durations = new EnumMap<>(ProbeOutcome.class);
-    private final Timer lateness;
+    private final Timer schedulingDelay;
     private final Counter discarded;
 
     public ProbeMetrics(MeterRegistry registry) {
@@ -26,28 +26,28 @@ public final class ProbeMetrics {
             durations.put(
                     outcome,
                     Timer.builder("holdfast.health.probe.duration")
-                            .description("Checks made, by how they ended")
+                            .description("Duration of health checks, by outcome")
                             .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }
-        lateness = Timer.builder("holdfast.health.probe.lateness")
-                .description("How long after it was due a check set out")
+        schedulingDelay = Timer.builder("holdfast.health.probe.scheduling.delay")
+                .description("Delay between the scheduled and actual start of a check")
                 .serviceLevelObjectives(ON_TIME)
                 .register(registry);
         discarded = Counter.builder("holdfast.health.probe.discarded")
-                .description("Checks that don't count: this process stood still, or the target changed meanwhile")
+                .description("Checks discarded because the process was paused or the target changed")
                 .register(registry);
     }
 
-    void checked(ProbeOutcome outcome, Duration duration) {
+    void recordCheck(ProbeOutcome outcome, Duration duration) {
         requireNonNull(durations.get(outcome)).record(duration);
     }
 
-    void late(Duration late) {
-        lateness.record(late);
+    void recordSchedulingDelay(Duration delay) {
+        schedulingDelay.record(delay);
     }
 
-    void discarded() {
+    void recordDiscarded() {
         discarded.increment();
     }
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.health.opinion.Sighting;
+import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.topology.NodeId;
@@ -31,48 +31,52 @@ import reactor.core.publisher.MonoSink;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Checks every target at its interval, each one check at a time.
+ * Checks every target at its interval, with at most one in-flight check per target.
  *
- * <p>First checks are spread over the interval. A later one comes early by at most the jitter and 5 ms, and never late, so that
- * failures are seen within {@link dev.holdfast.model.topology.HealthCheck#detection}. All state belongs to one thread, the
- * loop; the public methods may be called on any.
+ * <p>First checks are spread over the interval. Later checks start early by at most the jitter plus 5 ms, and never
+ * late, so failures are detected within {@link dev.holdfast.model.topology.HealthCheck#maxDetectionTime}. All state is
+ * confined to the loop thread. The public methods are thread-safe.
  *
- * <p>An observer that was stopped for a while (by a signal, a garbage collection, a busy machine) would take its own
- * standstill for time-outs of nodes. The loop notices the gaps in its own pulse and timeouts that come late, and checks
- * that were under way meanwhile don't count and are made anew.
+ * <p>A pause of this process (a signal, garbage collection, a busy machine) would look like node timeouts. The loop
+ * detects gaps between its ticks and timeouts that fire late. It discards and repeats the checks that were in flight.
  */
 public final class ProbeScheduler implements Disposable {
 
     private static final Logger log = LoggerFactory.getLogger(ProbeScheduler.class);
 
-    /** How often the loop looks at the clock to notice that it stood still. */
-    static final Duration PULSE = Duration.ofMillis(50);
+    /** How often the loop reads the clock to detect pauses. */
+    static final Duration TICK_INTERVAL = Duration.ofMillis(50);
 
-    /** Shorter standstills are no news. */
-    private static final Duration LONG_STANDSTILL = PULSE.multipliedBy(10);
+    /** Shorter pauses are not logged. */
+    private static final Duration PAUSE_WARNING_THRESHOLD = TICK_INTERVAL.multipliedBy(10);
 
     private static final Duration NEVER = Duration.ofSeconds(Long.MAX_VALUE);
 
-    /** Checks due within this time set out together: each alone would wake several threads, here and on the nodes. */
-    private static final Duration TOGETHER = Duration.ofMillis(5);
+    /**
+     * Checks due within this window start together. Individually, each would wake several threads here and on the
+     * nodes.
+     */
+    private static final Duration BATCH_WINDOW = Duration.ofMillis(5);
 
     /**
-     * More don't set out at once, however many are due. The loop may be the thread that also hears the answers: thousands of checks that
-     * open connections together would all time out, be made anew, and time out again.
+     * The loop thread may also read the responses. Without this limit, thousands of checks that connect at once would
+     * all time out, be repeated, and time out again.
      */
-    static final int AT_ONCE = 100;
+    static final int MAX_BATCH_SIZE = 100;
 
-    /** In which the checks that have set out get on before the next ones do. */
-    private static final Duration BREATH = Duration.ofMillis(1);
+    /** Delay after a full batch, so that its checks can make progress before the next batch starts. */
+    private static final Duration BATCH_DELAY = Duration.ofMillis(1);
 
-    /** Nodes that are checked rarely get their first check within this time all the same. */
-    private static final Duration FIRST_CHECK_WITHIN = Duration.ofSeconds(2);
+    /** Nodes with a long interval still get their first check within this time. */
+    private static final Duration MAX_INITIAL_DELAY = Duration.ofSeconds(2);
 
-    /** A hint is passed over when the node had an extra check within this time, or within the fast interval. */
-    private static final Duration HINT_PAUSE = Duration.ofSeconds(1);
+    /** A hint is ignored if the node had an extra check within this time or the fast interval, whichever is shorter. */
+    private static final Duration MIN_HINT_INTERVAL = Duration.ofSeconds(1);
 
-    /** The same for checks that an opinion waits for: shorter than the quickest clusters take to find a node failing. */
-    private static final Duration LOOK_PAUSE = Duration.ofMillis(100);
+    /**
+     * The same limit for checks that an opinion is waiting for. It is below the detection time of the fastest clusters.
+     */
+    private static final Duration MIN_URGENT_INTERVAL = Duration.ofMillis(100);
 
     private final Prober prober;
     private final CheckListener listener;
@@ -82,21 +86,25 @@ public final class ProbeScheduler implements Disposable {
     private final RandomGenerator random;
     private final ProbeMetrics metrics;
     private final long startNanos;
-    private final Standstills standstills = new Standstills(PULSE);
-    private final Map<NodeId, Slot> slots = new HashMap<>();
+    private final PauseDetector pauseDetector = new PauseDetector(TICK_INTERVAL);
+    private final Map<NodeId, TargetState> states = new HashMap<>();
 
-    /** Those that wait for their next check, the earliest first. */
-    private final NavigableSet<Slot> turns = new TreeSet<>(Comparator.comparing((Slot slot) -> slot.due)
-            .thenComparing(slot -> slot.target.node().value()));
+    /** Targets that are waiting for their next check, earliest first. */
+    private final NavigableSet<TargetState> queue = new TreeSet<>(Comparator.comparing((TargetState state) -> state.due)
+            .thenComparing(state -> state.target.node().value()));
 
-    private Duration wakesAt = NEVER;
-    private Duration restsUntil = Duration.ZERO;
-    private Disposable alarm = Disposables.disposed();
-    private final Queue<Runnable> ended = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean willCount = new AtomicBoolean();
+    private Duration nextWakeUp = NEVER;
+    private Duration nextBatchAt = Duration.ZERO;
+    private Disposable timer = Disposables.disposed();
+    private final Queue<Runnable> completions = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private boolean closed;
 
-    /** @param loop runs tasks one after another, each no earlier than it is due */
+    /**
+     * Creates a scheduler.
+     *
+     * @param loop runs tasks sequentially, and none before it is due
+     */
     public ProbeScheduler(
             Prober prober,
             CheckListener listener,
@@ -116,64 +124,64 @@ public final class ProbeScheduler implements Disposable {
     }
 
     public void start() {
-        loop.schedule(this::pulse);
+        loop.schedule(this::tick);
     }
 
-    /** Checks exactly these from now on. Those known already at the same address keep their rhythm. */
-    public void follow(Map<NodeId, CheckTarget> targets) {
+    /** Replaces the set of targets. Existing targets with an unchanged address keep their schedule. */
+    public void setTargets(Map<NodeId, CheckTarget> targets) {
         loop.schedule(() -> apply(targets));
     }
 
     /**
-     * Checks the node anew as soon as a check under way has ended; the outcome counts as any other. Empty when the node
-     * isn't followed.
+     * Checks the node as soon as any in-flight check has completed. The result counts as a regular check. Empty if the
+     * node is not a target.
      */
     public Mono<ProbeResult> checkNow(NodeId node) {
         return Mono.create(sink -> loop.schedule(() -> {
-            Slot slot = slots.get(node);
-            if (slot == null || closed) {
+            TargetState state = states.get(node);
+            if (state == null || closed) {
                 sink.success();
                 return;
             }
-            slot.waiting.add(sink);
-            if (!slot.inFlight) {
-                begin(slot, true);
+            state.waiting.add(sink);
+            if (!state.inFlight) {
+                startCheck(state, true);
             }
         }));
     }
 
-    /** Checks these nodes at once, except those being checked and those that had such an extra check a moment ago. */
+    /** Checks these nodes immediately, except those with an in-flight check or a recent extra check. */
     public void hint(Collection<NodeId> nodes) {
-        loop.schedule(() -> nodes.forEach(node -> checkSoon(node, HINT_PAUSE)));
+        loop.schedule(() -> nodes.forEach(node -> checkSoon(node, MIN_HINT_INTERVAL)));
     }
 
-    /** The same for the sake of an opinion that waits: also those that had an extra check not quite so recently. */
-    public void lookAt(Collection<NodeId> nodes) {
-        loop.schedule(() -> nodes.forEach(node -> checkSoon(node, LOOK_PAUSE)));
+    /** Like {@link #hint}, but with a shorter minimum interval, because an opinion is waiting for the results. */
+    public void checkUrgently(Collection<NodeId> nodes) {
+        loop.schedule(() -> nodes.forEach(node -> checkSoon(node, MIN_URGENT_INTERVAL)));
     }
 
     @Override
     public void dispose() {
         loop.schedule(() -> {
             closed = true;
-            alarm.dispose();
-            slots.values().forEach(this::forget);
-            slots.clear();
+            timer.dispose();
+            states.values().forEach(this::removeSlot);
+            states.clear();
         });
     }
 
-    private void pulse() {
+    private void tick() {
         if (closed) {
             return;
         }
         try {
             Duration now = now();
-            noticeStandstill(now);
-            listener.ticked(now);
+            detectPause(now);
+            listener.onTick(now);
         } catch (RuntimeException e) {
-            log.error("the check loop's tick failed; it goes on", e);
+            log.error("tick of the check loop failed; continuing", e);
         } finally {
-            loop.schedule(this::pulse, PULSE.toMillis(), TimeUnit.MILLISECONDS);
+            loop.schedule(this::tick, TICK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -181,199 +189,206 @@ public final class ProbeScheduler implements Disposable {
         if (closed) {
             return;
         }
-        listener.following(targets);
-        slots.values().removeIf(slot -> {
-            CheckTarget now = targets.get(slot.target.node());
-            boolean gone = now == null || !now.address().equals(slot.target.address());
+        listener.onTargetsChanged(targets);
+        states.values().removeIf(state -> {
+            CheckTarget now = targets.get(state.target.node());
+            boolean gone = now == null || !now.address().equals(state.target.address());
             if (gone) {
-                forget(slot);
+                removeSlot(state);
             }
             return gone;
         });
         for (CheckTarget target : targets.values()) {
-            Slot slot = slots.get(target.node());
-            if (slot == null) {
-                slot = new Slot(target);
-                slots.put(target.node(), slot);
-                scheduleWithin(slot, target.check().interval());
-            } else if (!slot.target.equals(target)) {
-                slot.target = target;
-                if (!slot.inFlight) {
-                    scheduleWithin(slot, target.check().interval());
+            TargetState state = states.get(target.node());
+            if (state == null) {
+                state = new TargetState(target);
+                states.put(target.node(), state);
+                scheduleWithin(state, target.check().interval());
+            } else if (!state.target.equals(target)) {
+                state.target = target;
+                if (!state.inFlight) {
+                    scheduleWithin(state, target.check().interval());
                 }
             }
         }
     }
 
-    private void forget(Slot slot) {
-        turns.remove(slot);
-        slot.waiting.forEach(MonoSink::success);
-        slot.waiting.clear();
+    private void removeSlot(TargetState state) {
+        queue.remove(state);
+        state.waiting.forEach(MonoSink::success);
+        state.waiting.clear();
     }
 
-    private void scheduleWithin(Slot slot, Duration interval) {
-        Duration atMost = interval.compareTo(FIRST_CHECK_WITHIN) < 0 ? interval : FIRST_CHECK_WITHIN;
-        schedule(slot, now().plusNanos((long) (atMost.toNanos() * random.nextDouble())));
+    private void scheduleWithin(TargetState state, Duration interval) {
+        Duration atMost = interval.compareTo(MAX_INITIAL_DELAY) < 0 ? interval : MAX_INITIAL_DELAY;
+        schedule(state, now().plusNanos((long) (atMost.toNanos() * random.nextDouble())));
     }
 
-    private void schedule(Slot slot, Duration due) {
-        turns.remove(slot);
-        slot.due = due;
-        turns.add(slot);
-        wakeFor(due);
+    private void schedule(TargetState state, Duration due) {
+        queue.remove(state);
+        state.due = due;
+        queue.add(state);
+        scheduleWakeUp(due);
     }
 
-    private void wakeFor(Duration due) {
-        Duration at = due.compareTo(restsUntil) < 0 ? restsUntil : due;
-        if (at.compareTo(wakesAt) < 0) {
-            alarm.dispose();
-            wakesAt = at;
-            alarm = loop.schedule(this::takeTurns, Math.max(0, at.minus(now()).toNanos()), TimeUnit.NANOSECONDS);
+    private void scheduleWakeUp(Duration due) {
+        Duration at = due.compareTo(nextBatchAt) < 0 ? nextBatchAt : due;
+        if (at.compareTo(nextWakeUp) < 0) {
+            timer.dispose();
+            nextWakeUp = at;
+            timer = loop.schedule(
+                    this::startDueChecks, Math.max(0, at.minus(now()).toNanos()), TimeUnit.NANOSECONDS);
         }
     }
 
-    private void takeTurns() {
-        wakesAt = NEVER;
-        Duration until = now().plus(TOGETHER);
-        int begun = 0;
+    private void startDueChecks() {
+        nextWakeUp = NEVER;
+        Duration until = now().plus(BATCH_WINDOW);
+        int started = 0;
         try {
-            while (begun < AT_ONCE && !turns.isEmpty() && turns.first().due.compareTo(until) <= 0) {
-                begun++;
-                begin(turns.first(), false);
+            while (started < MAX_BATCH_SIZE
+                    && !queue.isEmpty()
+                    && queue.first().due.compareTo(until) <= 0) {
+                started++;
+                startCheck(queue.first(), false);
             }
         } finally {
-            if (begun == AT_ONCE) {
-                restsUntil = now().plus(BREATH);
+            if (started == MAX_BATCH_SIZE) {
+                nextBatchAt = now().plus(BATCH_DELAY);
             }
-            if (!turns.isEmpty()) {
-                wakeFor(turns.first().due);
+            if (!queue.isEmpty()) {
+                scheduleWakeUp(queue.first().due);
             }
         }
     }
 
-    private void checkSoon(NodeId node, Duration atMostEvery) {
-        Slot slot = slots.get(node);
-        if (slot == null || slot.inFlight || closed) {
+    private void checkSoon(NodeId node, Duration minInterval) {
+        TargetState state = states.get(node);
+        if (state == null || state.inFlight || closed) {
             return;
         }
-        Duration interval = slot.target.check().intervalInDoubt();
-        Duration pause = interval.compareTo(atMostEvery) < 0 ? interval : atMostEvery;
+        Duration interval = state.target.check().effectiveFastInterval();
+        Duration delay = interval.compareTo(minInterval) < 0 ? interval : minInterval;
         Duration now = now();
-        if (slot.extraCheckAt != null && now.minus(slot.extraCheckAt).compareTo(pause) < 0) {
+        if (state.extraCheckAt != null && now.minus(state.extraCheckAt).compareTo(delay) < 0) {
             return;
         }
-        slot.extraCheckAt = now;
-        begin(slot, true);
+        state.extraCheckAt = now;
+        startCheck(state, true);
     }
 
-    /** @param anew whether somebody has a reason to ask, which may be that the node takes no new connections */
-    private void begin(Slot slot, boolean anew) {
-        turns.remove(slot);
-        slot.inFlight = true;
+    /**
+     * Starts a check.
+     *
+     * @param newConnection true for a requested check, because the node may have stopped accepting new connections
+     */
+    private void startCheck(TargetState state, boolean newConnection) {
+        queue.remove(state);
+        state.inFlight = true;
         Duration startedAt = now();
-        noticeStandstill(startedAt);
-        Duration late = startedAt.minus(slot.due);
-        metrics.late(late.isNegative() ? Duration.ZERO : late);
-        List<MonoSink<ProbeResult>> answered = List.copyOf(slot.waiting);
-        slot.waiting.clear();
-        CheckTarget target = slot.target;
-        (anew ? prober.probeAnew(target) : prober.probe(target))
+        detectPause(startedAt);
+        Duration delay = startedAt.minus(state.due);
+        metrics.recordSchedulingDelay(delay.isNegative() ? Duration.ZERO : delay);
+        List<MonoSink<ProbeResult>> subscribers = List.copyOf(state.waiting);
+        state.waiting.clear();
+        CheckTarget target = state.target;
+        (newConnection ? prober.probeOnNewConnection(target) : prober.probe(target))
                 .onErrorResume(failure -> {
-                    log.error("the check of node {} itself failed", target.node(), failure);
+                    log.error("internal error while checking node {}", target.node(), failure);
                     return Mono.just(new ProbeResult(
                             ProbeOutcome.UNREACHABLE, clock.instant(), Duration.ZERO, "the check failed: " + failure));
                 })
                 .map(Optional::of)
                 .defaultIfEmpty(Optional.empty())
-                .subscribe(seen -> countSoon(() -> seen.ifPresentOrElse(
-                        result -> end(slot, target, startedAt, answered, result),
-                        () -> passOver(slot, startedAt, answered))));
+                .subscribe(maybeResult -> enqueueCompletion(() -> maybeResult.ifPresentOrElse(
+                        result -> completeCheck(state, target, startedAt, subscribers, result),
+                        () -> skipInconclusive(state, startedAt, subscribers))));
     }
 
-    /** Has the loop do it, together with what else has ended by then. Callable on any thread. */
-    private void countSoon(Runnable check) {
-        ended.add(check);
-        if (willCount.compareAndSet(false, true)) {
-            loop.schedule(this::count);
+    /** Queues a completion, which the loop processes in a batch with others. Thread-safe. */
+    private void enqueueCompletion(Runnable check) {
+        completions.add(check);
+        if (drainScheduled.compareAndSet(false, true)) {
+            loop.schedule(this::drainCompletions);
         }
     }
 
-    private void count() {
-        willCount.set(false);
-        for (Runnable check = ended.poll(); check != null; check = ended.poll()) {
+    private void drainCompletions() {
+        drainScheduled.set(false);
+        for (Runnable check = completions.poll(); check != null; check = completions.poll()) {
             try {
                 check.run();
             } catch (RuntimeException e) {
-                log.error("the end of a check could not be handled; others go on", e);
+                log.error("could not process a completed check; continuing", e);
             }
         }
     }
 
-    /** The check could tell nothing of the node; the next one comes in its turn. */
-    private void passOver(Slot slot, Duration startedAt, List<MonoSink<ProbeResult>> answered) {
-        slot.inFlight = false;
-        answered.forEach(MonoSink::success);
-        if (!closed && slots.get(slot.target.node()) == slot) {
-            metrics.discarded();
-            schedule(slot, startedAt.plus(slot.target.check().interval()));
+    /** Handles an inconclusive check. The next check runs at the regular interval. */
+    private void skipInconclusive(TargetState state, Duration startedAt, List<MonoSink<ProbeResult>> subscribers) {
+        state.inFlight = false;
+        subscribers.forEach(MonoSink::success);
+        if (!closed && states.get(state.target.node()) == state) {
+            metrics.recordDiscarded();
+            schedule(state, startedAt.plus(state.target.check().interval()));
         }
     }
 
-    private void end(
-            Slot slot,
+    private void completeCheck(
+            TargetState state,
             CheckTarget target,
             Duration startedAt,
-            List<MonoSink<ProbeResult>> answered,
+            List<MonoSink<ProbeResult>> subscribers,
             ProbeResult result) {
-        slot.inFlight = false;
-        if (closed || slots.get(target.node()) != slot) {
-            answered.forEach(MonoSink::success);
+        state.inFlight = false;
+        if (closed || states.get(target.node()) != state) {
+            subscribers.forEach(MonoSink::success);
             return;
         }
         Duration endedAt = now();
-        noticeStandstill(endedAt);
-        if (!slot.target.equals(target) || tellsNothing(result.outcome(), target, startedAt, endedAt)) {
-            metrics.discarded();
-            slot.waiting.addAll(0, answered);
-            begin(slot, !slot.waiting.isEmpty());
+        detectPause(endedAt);
+        if (!state.target.equals(target) || shouldDiscard(result.outcome(), target, startedAt, endedAt)) {
+            metrics.recordDiscarded();
+            state.waiting.addAll(0, subscribers);
+            startCheck(state, !state.waiting.isEmpty());
             return;
         }
-        Duration pause = target.check().interval();
+        Duration delay = target.check().interval();
         try {
-            metrics.checked(result.outcome(), endedAt.minus(startedAt));
-            pause = listener.checked(target, new Sighting(result.outcome(), startedAt, endedAt), result);
+            metrics.recordCheck(result.outcome(), endedAt.minus(startedAt));
+            delay = listener.onCheckCompleted(target, new CheckSample(result.outcome(), startedAt, endedAt), result);
         } catch (RuntimeException e) {
-            log.error("a check of node {} could not be counted; its checks go on", target.node(), e);
+            log.error("could not record a check of node {}; continuing", target.node(), e);
         }
-        answered.forEach(sink -> sink.success(result));
-        if (!slot.waiting.isEmpty()) {
-            begin(slot, true);
+        subscribers.forEach(sink -> sink.success(result));
+        if (!state.waiting.isEmpty()) {
+            startCheck(state, true);
             return;
         }
         double early = target.check().jitter() * random.nextDouble();
-        schedule(slot, startedAt.plusNanos((long) (pause.toNanos() * (1 - early))));
+        schedule(state, startedAt.plusNanos((long) (delay.toNanos() * (1 - early))));
     }
 
     /**
-     * Whether a check tells nothing of the node. An answer does unless it is an old one by now. Silence doesn't when this
-     * process had too little of the time to hear an answer: the loop stood still for more than half of the timeout, or the
-     * timeout itself came that much too late.
+     * Returns whether a check says nothing about the node. A response is discarded only if it is stale. A missing
+     * response is discarded if this process had too little time to receive one: the loop was paused for more than half
+     * of the timeout, or the timeout fired that much too late.
      */
-    private boolean tellsNothing(ProbeOutcome outcome, CheckTarget target, Duration startedAt, Duration endedAt) {
+    private boolean shouldDiscard(ProbeOutcome outcome, CheckTarget target, Duration startedAt, Duration endedAt) {
         Duration timeout = target.check().timeout();
-        Duration took = endedAt.minus(startedAt);
-        if (!outcome.isPathInDoubt()) {
-            return took.compareTo(target.check().interval().plus(timeout)) > 0;
+        Duration elapsed = endedAt.minus(startedAt);
+        if (!outcome.isPossibleNetworkFault()) {
+            return elapsed.compareTo(target.check().interval().plus(timeout)) > 0;
         }
         Duration tolerated = timeout.dividedBy(2);
-        return standstills.since(startedAt).compareTo(tolerated) > 0
-                || took.minus(timeout).compareTo(tolerated) > 0;
+        return pauseDetector.pausedSince(startedAt).compareTo(tolerated) > 0
+                || elapsed.minus(timeout).compareTo(tolerated) > 0;
     }
 
-    private void noticeStandstill(Duration now) {
-        Duration gap = standstills.observe(now);
-        if (gap.compareTo(LONG_STANDSTILL) > 0) {
-            log.warn("this process stood still for {} ms; checks under way meanwhile don't count", gap.toMillis());
+    private void detectPause(Duration now) {
+        Duration gap = pauseDetector.recordTick(now);
+        if (gap.compareTo(PAUSE_WARNING_THRESHOLD) > 0) {
+            log.warn("the process was paused for {} ms; discarding the checks that were in flight", gap.toMillis());
         }
     }
 
@@ -381,8 +396,8 @@ public final class ProbeScheduler implements Disposable {
         return Duration.ofNanos(nanoClock.getAsLong() - startNanos);
     }
 
-    /** What the loop keeps of one target. */
-    private static final class Slot {
+    /** The scheduling state of one target. */
+    private static final class TargetState {
 
         CheckTarget target;
         final List<MonoSink<ProbeResult>> waiting = new ArrayList<>();
@@ -392,7 +407,7 @@ public final class ProbeScheduler implements Disposable {
         @Nullable
         Duration extraCheckAt;
 
-        Slot(CheckTarget target) {
+        TargetState(CheckTarget target) {
             this.target = target;
         }
     }

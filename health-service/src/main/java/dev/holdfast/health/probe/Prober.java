@@ -3,18 +3,18 @@ package dev.holdfast.health.probe;
 import dev.holdfast.model.health.ProbeResult;
 import reactor.core.publisher.Mono;
 
-/** Makes one check. */
+/** Runs a single health check. */
 @FunctionalInterface
 public interface Prober {
 
     /**
-     * Checks the target once when subscribed to. Never blocks, never fails: what goes wrong is the result. Ends within
-     * the check's timeout. Empty when nothing can be told of the node now.
+     * Checks the target once on subscription, and completes within the check's timeout. Never blocks or signals an
+     * error: failures are results. Empty if the check is inconclusive.
      */
     Mono<ProbeResult> probe(CheckTarget target);
 
-    /** The same, and a success proves that the node accepts new connections as well. */
-    default Mono<ProbeResult> probeAnew(CheckTarget target) {
+    /** Like {@link #probe}, but a success also proves that the node accepts new connections. */
+    default Mono<ProbeResult> probeOnNewConnection(CheckTarget target) {
         return probe(target);
     }
 }

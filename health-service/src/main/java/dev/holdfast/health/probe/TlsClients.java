@@ -27,54 +27,62 @@ import reactor.netty.tcp.SslProvider.GenericSslContextSpec;
 import reactor.netty.tcp.SslProvider.SslContextSpec;
 
 /**
- * The clients of one kind that speak TLS: with any certificate, or with one that is trusted and is for the name that the node is
- * asked by. That is the name which the check declares, or else the node's address or the name by which gateways know it. Safe for
- * use by many threads.
+ * Creates the TLS clients for one protocol. A client either accepts any certificate, or requires a trusted one for the
+ * node's name. That name is the one that the check declares, or else the node's address or the name that gateways use.
+ * Thread-safe.
  */
 final class TlsClients<C> {
 
-    /** Declarations of clusters that are kept; past it, which takes many changes, they begin anew. */
-    private static final int MOST_DECLARATIONS = 1000;
+    /** The cache is cleared when it reaches this size, which takes many declaration changes. */
+    private static final int MAX_CACHED_CONTEXTS = 1000;
 
-    private final Function<Consumer<SslContextSpec>, C> securing;
-    private final Supplier<GenericSslContextSpec<SslContextBuilder>> kind;
-    private final Map<NodeTls, SslContext> declared = new ConcurrentHashMap<>();
+    private final Function<Consumer<SslContextSpec>, C> clientFactory;
+    private final Supplier<GenericSslContextSpec<SslContextBuilder>> spec;
+    private final Map<NodeTls, SslContext> contextCache = new ConcurrentHashMap<>();
     private final SslContext trusted;
-    private final SslContext any;
+    private final SslContext insecure;
     private final C verifying;
     private final C unverifying;
 
     /**
-     * @param securing makes a client that speaks TLS like this
-     * @param kind of TLS that the protocol needs; a new one each time
+     * Creates the default clients.
+     *
+     * @param clientFactory creates a client with the given TLS configuration
+     * @param spec supplies a new TLS specification for the protocol on each call
      */
     TlsClients(
-            Function<Consumer<SslContextSpec>, C> securing, Supplier<GenericSslContextSpec<SslContextBuilder>> kind) {
-        this.securing = securing;
-        this.kind = kind;
-        this.trusted = context(kind.get());
-        this.any = context(kind.get().configure(context -> context.trustManager(InsecureTrustManagerFactory.INSTANCE)));
+            Function<Consumer<SslContextSpec>, C> clientFactory,
+            Supplier<GenericSslContextSpec<SslContextBuilder>> spec) {
+        this.clientFactory = clientFactory;
+        this.spec = spec;
+        this.trusted = context(spec.get());
+        this.insecure =
+                context(spec.get().configure(context -> context.trustManager(InsecureTrustManagerFactory.INSTANCE)));
         this.verifying = client(trusted, true, Optional.empty());
-        this.unverifying = client(any, false, Optional.empty());
+        this.unverifying = client(insecure, false, Optional.empty());
     }
 
-    /** The client as the check wants it, and in what it doesn't say, as gateways ask the node. */
-    C of(CheckTarget target) {
+    /** Returns the client for the check. Settings that the check omits default to those that gateways use. */
+    C forTarget(CheckTarget target) {
         HealthCheck check = target.check();
-        NodeTls known = target.tls();
+        NodeTls existing = target.tls();
         boolean verify = check.tlsVerify();
-        if (check.serverName().isEmpty() && known.equals(NodeTls.DEFAULT)) {
+        if (check.serverName().isEmpty() && existing.equals(NodeTls.DEFAULT)) {
             return verify ? verifying : unverifying;
         }
-        SslContext context = verify ? declared(known) : any;
+        SslContext context = verify ? contextFor(existing) : insecure;
         return check.serverName()
-                .map(name -> client(new Named(context, name), verify, check.serverName()))
-                .orElseGet(() -> client(context, verify, known.serverName()));
+                .map(name -> client(new ServerNameContext(context, name), verify, check.serverName()))
+                .orElseGet(() -> client(context, verify, existing.serverName()));
     }
 
-    /** @param name that is asked for; the certificate may be for it, or for whom {@code context} takes the node */
+    /**
+     * Creates a client.
+     *
+     * @param name the SNI name; the certificate may match it or the peer name that {@code context} uses
+     */
     private C client(SslContext context, boolean verify, Optional<String> name) {
-        return securing.apply(tls -> tls.sslContext(context).handlerConfigurator(handler -> {
+        return clientFactory.apply(tls -> tls.sslContext(context).handlerConfigurator(handler -> {
             SSLParameters parameters = handler.engine().getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm(verify ? "HTTPS" : "");
             name.ifPresent(given -> parameters.setServerNames(List.of(new SNIHostName(given))));
@@ -82,41 +90,41 @@ final class TlsClients<C> {
         }));
     }
 
-    /** A session is resumed without another look at the certificate, so what is declared otherwise has sessions of its own. */
-    private SslContext declared(NodeTls tls) {
+    /** A resumed session skips certificate verification, so each distinct configuration needs its own session cache. */
+    private SslContext contextFor(NodeTls tls) {
         if (tls.equals(NodeTls.DEFAULT)) {
             return trusted;
         }
-        SslContext known = declared.get(tls);
-        if (known != null) {
-            return known;
+        SslContext existing = contextCache.get(tls);
+        if (existing != null) {
+            return existing;
         }
-        if (declared.size() >= MOST_DECLARATIONS) {
-            declared.clear();
+        if (contextCache.size() >= MAX_CACHED_CONTEXTS) {
+            contextCache.clear();
         }
-        return declared.computeIfAbsent(
+        return contextCache.computeIfAbsent(
                 tls,
-                its -> context(kind.get()
-                        .configure(context -> its.ca()
+                settings -> context(spec.get()
+                        .configure(context -> settings.ca()
                                 .ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(UTF_8)))))));
     }
 
-    private static SslContext context(GenericSslContextSpec<SslContextBuilder> kind) {
+    private static SslContext context(GenericSslContextSpec<SslContextBuilder> spec) {
         try {
-            return kind.sslContext();
+            return spec.sslContext();
         } catch (SSLException e) {
-            throw new IllegalStateException("every Java platform has TLS", e);
+            throw new IllegalStateException("could not create a TLS context", e);
         }
     }
 
-    /** Takes the node for one of this name, wherever it is: the certificate has to be for the name, and not for the address. */
+    /** Verifies the certificate against a fixed server name instead of the node's address. */
     @SuppressWarnings("deprecation") // Netty has no other type for the negotiator.
-    private static final class Named extends SslContext {
+    private static final class ServerNameContext extends SslContext {
 
         private final SslContext context;
         private final String name;
 
-        Named(SslContext context, String name) {
+        ServerNameContext(SslContext context, String name) {
             this.context = context;
             this.name = name;
         }
@@ -141,7 +149,9 @@ final class TlsClients<C> {
             return context.newEngine(buffers, name, 0);
         }
 
-        /** Sessions are resumed by name and port, which nodes may share. What stands for the port tells them apart. */
+        /**
+         * Sessions are resumed by name and port, which nodes may share. A hash in place of the port distinguishes them.
+         */
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers, String host, int port) {
             return context.newEngine(buffers, name, Objects.hash(host, port));

@@ -1,4 +1,4 @@
-/** Checks of nodes over the network, and when they are made. */
+/** Runs and schedules health checks of nodes over the network. */
 @NullMarked
 package dev.holdfast.health.probe;
 

@@ -1,9 +1,9 @@
 package dev.holdfast.health.publication;
 
-import dev.holdfast.health.watch.FormerLife;
-import dev.holdfast.health.watch.HeldOpinion;
 import dev.holdfast.health.watch.IsolationStatus;
-import dev.holdfast.health.watch.Watch;
+import dev.holdfast.health.watch.LocalOpinion;
+import dev.holdfast.health.watch.OpinionTracker;
+import dev.holdfast.health.watch.RestoredState;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.Observer;
@@ -12,12 +12,12 @@ import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
-import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,118 +36,123 @@ import reactor.core.Disposable;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Brings the store in line with what this observer holds, and verdicts in line with the votes.
+ * Reconciles the stored opinions with this observer's opinions, and the verdicts with the votes.
  *
- * <p>It remembers only which nodes need work, never what to write: that is taken from what is held when the store can be
- * reached. So an outage costs no memory, and nothing is published that is no longer true. What cut this observer off from the
- * store may have hidden nodes as well: those that fell silent meanwhile have to fall anew. The replica that completes
- * a majority commits the verdict in the same change. While this observer is isolated only that fact is published.
+ * <p>It queues only node IDs, and reads the current opinion when the store is reachable. An outage therefore uses no
+ * additional memory, and no stale opinion is published. A partition from the store may also have affected the nodes, so
+ * nodes that stopped responding during it must reach their failure threshold again. The replica that completes a
+ * majority commits the verdict in the same transaction. An isolated observer publishes only its isolation.
  */
 public final class OpinionPublisher implements Disposable {
 
     private static final Logger log = LoggerFactory.getLogger(OpinionPublisher.class);
 
-    /** Changes are serial, so one must be short; still, thousands of nodes must not need thousands of changes. */
-    private static final int BATCH = 50;
+    /** Store transactions are serialized and must be short, but thousands of nodes must not need thousands of them. */
+    private static final int BATCH_SIZE = 50;
 
-    /** To read the whole state once costs less than to ask for more nodes than this one after the other. */
-    private static final int ASKED_FOR_ALONE = 200;
+    /** Above this number of nodes, reading the whole state is cheaper than reading each node. */
+    private static final int MAX_INDIVIDUAL_READS = 200;
 
-    /** A change that takes longer was held up on its way, and so may checks have been. */
-    private static final Duration PROMPT = Duration.ofSeconds(1);
+    /** A slower transaction suggests a network delay that may also have affected checks. */
+    private static final Duration MAX_STORE_DELAY = Duration.ofSeconds(1);
 
-    private static final Duration FIRST_RETRY = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
 
-    private static final Duration LAST_RETRY = Duration.ofSeconds(2);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
     private final ObserverId self;
     private final ClusterStateStore store;
-    private final Watch opinions;
+    private final OpinionTracker opinions;
     private final Scheduler worker;
     private final InstantSource clock;
     private final PublicationMetrics metrics;
     private final Set<NodeId> changed = ConcurrentHashMap.newKeySet();
-    private final Set<NodeId> declaredAnew = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean sweepWanted = new AtomicBoolean();
-    private final AtomicBoolean reviewWanted = new AtomicBoolean();
+    private final Set<NodeId> redeclared = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean reconcileRequested = new AtomicBoolean();
+    private final AtomicBoolean resyncRequested = new AtomicBoolean();
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final Map<NodeId, HeldOpinion> published = new ConcurrentHashMap<>();
-    private final VerdictSweep sweep;
+    private final Map<NodeId, LocalOpinion> published = new ConcurrentHashMap<>();
+    private final VerdictReconciler reconciler;
     private volatile boolean markedIsolated;
     private volatile boolean closed;
     private int failures;
 
-    /** Whether the store was told, the last time, all that there was to tell. */
+    /** Whether the last run published everything that was pending. */
     private boolean upToDate = true;
 
-    /** Whether what is told now had to wait for the store. */
-    private boolean late;
+    /** Whether the opinions being published had to wait for the store. */
+    private boolean delayed;
 
-    /** Where a sweep found nothing to do, and so would another. */
-    private Optional<Position> settled = Optional.empty();
+    /** The store version at which a reconciliation found nothing to do. */
+    private Optional<StoreVersion> convergedAt = Optional.empty();
 
     /**
+     * Creates a publisher.
+     *
      * @param worker runs one task at a time; tasks block on the store
-     * @param former what the store has of this observer
+     * @param restored this observer's stored state
      */
     public OpinionPublisher(
             ObserverId self,
             ClusterStateStore store,
-            Watch opinions,
+            OpinionTracker opinions,
             Scheduler worker,
             InstantSource clock,
             PublicationMetrics metrics,
-            FormerLife former) {
+            RestoredState restored) {
         this.self = self;
         this.store = store;
         this.opinions = opinions;
         this.worker = worker;
         this.clock = clock;
         this.metrics = metrics;
-        this.markedIsolated = former.isolated();
-        former.opinions().forEach(opinion -> published.put(opinion.node(), opinion));
-        this.sweep = new VerdictSweep(self, store);
+        this.markedIsolated = restored.isolated();
+        restored.opinions().forEach(opinion -> published.put(opinion.node(), opinion));
+        this.reconciler = new VerdictReconciler(self, store);
     }
 
-    /** Something new is held of the node. Never blocks; callable on any thread, as are the others. */
+    /** Queues the node's opinion for publication. Like the other public methods, it is thread-safe and never blocks. */
     public void opinionChanged(NodeId node) {
         changed.add(node);
-        wake(Duration.ZERO);
+        schedule(Duration.ZERO);
     }
 
     public void isolationChanged() {
-        wake(Duration.ZERO);
+        schedule(Duration.ZERO);
     }
 
-    /** These nodes are declared in another way than before, and the store may have lost what was published of them. */
-    public void declaredAnew(Set<NodeId> nodes) {
+    /** Called when the declarations of these nodes have changed, because the store may have lost their opinions. */
+    public void onNodesRedeclared(Set<NodeId> nodes) {
         if (!nodes.isEmpty()) {
-            declaredAnew.addAll(nodes);
-            wake(Duration.ZERO);
+            redeclared.addAll(nodes);
+            schedule(Duration.ZERO);
         }
     }
 
-    /** Decides anew on all nodes, and compares what the store has of this observer with what it holds. */
-    public void sweepSoon() {
-        sweepWanted.set(true);
-        wake(Duration.ZERO);
+    /** Requests a reconciliation of all verdicts and of this observer's stored opinions. */
+    public void requestReconcile() {
+        reconcileRequested.set(true);
+        schedule(Duration.ZERO);
     }
 
-    /** The same in case something was missed; reads nothing while the store is as it was when there was nothing to do. */
-    public void reviewSoon() {
-        reviewWanted.set(true);
-        wake(Duration.ZERO);
+    /**
+     * Requests a reconciliation in case a change was missed. It is skipped if the store is unchanged since it last
+     * converged.
+     */
+    public void requestResync() {
+        resyncRequested.set(true);
+        schedule(Duration.ZERO);
     }
 
-    /** The store has been seen to hold this of our isolation; if that is wrong it is put right. */
-    public void isolationInStore(boolean marked) {
+    /** Reports this observer's isolation flag as read from the store. An incorrect flag is corrected. */
+    public void onStoredIsolation(boolean marked) {
         if (marked != markedIsolated) {
             markedIsolated = marked;
-            wake(Duration.ZERO);
+            schedule(Duration.ZERO);
         }
     }
 
-    /** How many nodes wait to be published. */
+    /** Returns the number of nodes that are waiting to be published. */
     public int backlog() {
         return changed.size();
     }
@@ -157,76 +162,84 @@ public final class OpinionPublisher implements Disposable {
         closed = true;
     }
 
-    private void wake(Duration delay) {
+    private void schedule(Duration delay) {
         if (!closed && scheduled.compareAndSet(false, true)) {
-            worker.schedule(this::work, delay.toMillis(), TimeUnit.MILLISECONDS);
+            worker.schedule(this::run, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void work() {
+    private void run() {
         scheduled.set(false);
         if (closed) {
             return;
         }
         try {
-            bringInLine();
+            reconcile();
             if (failures > 0) {
-                log.info("the cluster-state store is back; opinions are published again");
+                log.info("the cluster-state store is reachable again; resumed publishing opinions");
             }
             failures = 0;
         } catch (StoreUnavailableException e) {
             if (failures++ == 0) {
-                log.warn("the cluster-state store can't be reached; opinions are kept until it is back", e);
+                log.warn("the cluster-state store is unreachable; opinions will be published when it recovers", e);
             }
             upToDate = false;
-            // What was under way may have been committed all the same.
-            sweepWanted.set(true);
-            wake(retryDelay());
+            // The in-flight transaction may have been committed despite the error.
+            reconcileRequested.set(true);
+            schedule(retryDelay());
         } catch (RuntimeException e) {
             failures++;
-            log.error("publishing opinions failed; trying again", e);
-            wake(retryDelay());
+            log.error("publishing opinions failed; retrying", e);
+            schedule(retryDelay());
         }
     }
 
     private Duration retryDelay() {
-        Duration delay = FIRST_RETRY.multipliedBy(1L << Math.min(failures, 10));
-        return delay.compareTo(LAST_RETRY) < 0 ? delay : LAST_RETRY;
+        Duration delay = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures, 10));
+        return delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF;
     }
 
-    private void bringInLine() {
-        late = !upToDate;
+    private void reconcile() {
+        delayed = !upToDate;
         upToDate = false;
         IsolationStatus isolation = opinions.isolation();
         if (isolation.isolated()) {
             if (!markedIsolated) {
-                mark(isolation, EventType.OBSERVER_BECAME_ISOLATED);
+                recordIsolation(isolation, EventType.OBSERVER_BECAME_ISOLATED);
             }
         } else {
-            // Before rejoining, so that no vote is counted that this observer has changed its mind about.
+            // Publish before rejoining, so that no outdated vote of this observer is counted.
             publishChanged();
             if (markedIsolated) {
-                mark(isolation, EventType.OBSERVER_REJOINED);
+                recordIsolation(isolation, EventType.OBSERVER_REJOINED);
             }
         }
         upToDate = true;
-        boolean reviews = reviewWanted.getAndSet(false);
-        if (sweepWanted.getAndSet(false) || declaredAnew.size() > ASKED_FOR_ALONE || (reviews && !isSettled())) {
-            sweepAll();
-        } else if (!declaredAnew.isEmpty()) {
-            sweepDeclaredAnew();
+        boolean resync = resyncRequested.getAndSet(false);
+        if (reconcileRequested.getAndSet(false)
+                || redeclared.size() > MAX_INDIVIDUAL_READS
+                || (resync && !isConverged())) {
+            reconcileAll();
+        } else if (!redeclared.isEmpty()) {
+            reconcileRedeclared();
         }
     }
 
-    private void mark(IsolationStatus isolation, EventType event) {
-        String message = "Observer %s %s: %d of %d nodes that it held UP fail"
+    private void recordIsolation(IsolationStatus isolation, EventType event) {
+        String message = "Observer %s %s: %d of %d previously UP nodes are failing"
                 .formatted(
                         self,
-                        isolation.isolated() ? "is likely cut off and holds its opinions" : "votes again",
+                        isolation.isolated() ? "is probably isolated and stopped voting" : "resumed voting",
                         isolation.failing(),
-                        isolation.held());
+                        isolation.total());
         JournalEntry entry = JournalEntry.of(event, VerdictRecorder.ACTOR, message)
-                .with(Map.of("observer", self.value(), "failing", isolation.failing(), "held", isolation.held()));
+                .with(Map.of(
+                        "observer",
+                        self.value(),
+                        "failingNodes",
+                        isolation.failing(),
+                        "previouslyUpNodes",
+                        isolation.total()));
         store.change(change -> {
             boolean already = change.observers().stream()
                     .anyMatch(observer -> observer.id().equals(self) && observer.isolated() == isolation.isolated());
@@ -237,13 +250,13 @@ public final class OpinionPublisher implements Disposable {
             return already;
         });
         markedIsolated = isolation.isolated();
-        sweepWanted.set(true);
+        reconcileRequested.set(true);
     }
 
     private void publishChanged() {
         while (!changed.isEmpty() && !closed) {
-            List<NodeId> nodes = changed.stream().limit(BATCH).toList();
-            // Taken off before they are looked up: what changes from here on is added again.
+            List<NodeId> nodes = changed.stream().limit(BATCH_SIZE).toList();
+            // Remove the nodes before reading their opinions, so that a concurrent change queues them again.
             nodes.forEach(changed::remove);
             try {
                 publish(nodes);
@@ -251,154 +264,160 @@ public final class OpinionPublisher implements Disposable {
                 changed.addAll(nodes);
                 throw e;
             } catch (RuntimeException e) {
-                log.error("publishing {} opinions together failed; trying each alone", nodes.size(), e);
-                nodes.forEach(this::publishAlone);
+                log.error("publishing a batch of {} opinions failed; retrying them individually", nodes.size(), e);
+                nodes.forEach(this::publishIndividually);
             }
         }
     }
 
-    private void publishAlone(NodeId node) {
+    private void publishIndividually(NodeId node) {
         try {
             publish(List.of(node));
         } catch (StoreUnavailableException e) {
             changed.add(node);
             throw e;
         } catch (RuntimeException e) {
-            settled = Optional.empty();
-            log.error("the opinion on node {} can't be published; the next sweep tries again", node, e);
+            convergedAt = Optional.empty();
+            log.error("could not publish the opinion on node {}; the next reconciliation will retry", node, e);
         }
     }
 
     private void publish(List<NodeId> nodes) {
-        List<HeldOpinion> news = nodes.stream()
-                .flatMap(node -> opinions.held(node).stream())
-                .filter(held -> !isPublished(held))
+        List<LocalOpinion> unpublished = nodes.stream()
+                .flatMap(node -> opinions.currentOpinion(node).stream())
+                .filter(local -> !isPublished(local))
                 .toList();
-        List<NodeId> left = nodes.stream()
-                .filter(node -> opinions.held(node).isEmpty() && published.containsKey(node))
+        List<NodeId> unassigned = nodes.stream()
+                .filter(node -> opinions.currentOpinion(node).isEmpty() && published.containsKey(node))
                 .toList();
-        if (news.isEmpty() && left.isEmpty()) {
+        if (unpublished.isEmpty() && unassigned.isEmpty()) {
             return;
         }
-        Instant asked = clock.instant();
-        Recorded recorded = store.change(change -> {
-            // What others watch now must not be judged by what this observer once saw.
-            left.forEach(node -> change.withdrawOpinion(self, node));
-            return recordOpinions(change, news, asked);
+        Instant requestedAt = clock.instant();
+        PublishResult publishResult = store.change(change -> {
+            // A node that was reassigned to other observers must not be decided by this observer's old opinion.
+            unassigned.forEach(node -> change.withdrawOpinion(self, node));
+            return recordOpinions(change, unpublished, requestedAt);
         });
-        left.forEach(published::remove);
-        recorded.opinions().forEach(held -> {
-            published.put(held.node(), held);
-            metrics.published(Duration.between(held.opinion().since(), clock.instant()));
+        unassigned.forEach(published::remove);
+        publishResult.opinions().forEach(local -> {
+            published.put(local.node(), local);
+            metrics.recordPublication(Duration.between(local.opinion().since(), clock.instant()));
         });
-        recorded.late().forEach(opinions::takeBack);
-        recorded.verdicts().forEach(this::announce);
+        publishResult.delayed().forEach(opinions::retract);
+        publishResult.verdicts().forEach(this::reportVerdict);
     }
 
-    private boolean isPublished(HeldOpinion held) {
-        HeldOpinion known = published.get(held.node());
-        return known != null && known.agreesWith(held);
+    private boolean isPublished(LocalOpinion local) {
+        LocalOpinion known = published.get(local.node());
+        return known != null && known.agreesWith(local);
     }
 
-    private Recorded recordOpinions(StateChange change, List<HeldOpinion> news, Instant asked) {
+    private PublishResult recordOpinions(StateChange change, List<LocalOpinion> unpublished, Instant requestedAt) {
         List<Observer> observers = change.observers();
-        List<HeldOpinion> recorded = new ArrayList<>();
-        List<HeldOpinion> tooLate = new ArrayList<>();
+        List<LocalOpinion> recorded = new ArrayList<>();
+        List<LocalOpinion> tooLate = new ArrayList<>();
         List<NodeHealth> verdicts = new ArrayList<>();
-        // A store that is hard to reach may hold up a change instead of refusing it.
-        boolean isLate = late || asked.plus(PROMPT).isBefore(clock.instant());
-        for (HeldOpinion held : news) {
-            // An opinion on a node that was deleted meanwhile, or is at another address now, is about nothing that
-            // still exists; the topology feed will say so here too, and the node at its new address is judged anew.
-            Optional<Node> node =
-                    change.node(held.node()).filter(present -> present.address().equals(held.address()));
-            if (node.isPresent() && isLate && isNewSilence(change, held)) {
-                tooLate.add(held);
+        // A poorly reachable store may delay a transaction instead of failing it.
+        boolean isLate = delayed || requestedAt.plus(MAX_STORE_DELAY).isBefore(clock.instant());
+        for (LocalOpinion local : unpublished) {
+            // Skip an opinion on a node that was deleted or has moved. The topology feed will report the change, and a
+            // moved node is then evaluated again at its new address.
+            Optional<Node> node = change.node(local.node())
+                    .filter(present -> present.address().equals(local.address()));
+            if (node.isPresent() && isLate && isUnpublishedNetworkFailure(change, local)) {
+                tooLate.add(local);
             } else if (node.isPresent()) {
-                change.put(held.opinion());
-                recorded.add(held);
+                change.put(local.opinion());
+                recorded.add(local);
                 VerdictRecorder.decideAndRecord(change, observers, node.get()).ifPresent(verdicts::add);
             }
         }
-        return new Recorded(recorded, tooLate, verdicts);
+        return new PublishResult(recorded, tooLate, verdicts);
     }
 
-    /** Whether the node is held DOWN for failures that may have been the path's fault, and the store doesn't know it yet. */
-    private boolean isNewSilence(StateChange change, HeldOpinion held) {
-        return held.is(Opinion.DOWN)
-                && held.opinion().evidence().outcome().isPathInDoubt()
-                && change.opinionsOn(held.node()).stream()
+    /** Returns whether the opinion is DOWN because of a possible network failure and is not yet in the store. */
+    private boolean isUnpublishedNetworkFailure(StateChange change, LocalOpinion local) {
+        return local.is(Opinion.DOWN)
+                && local.opinion().evidence().outcome().isPossibleNetworkFault()
+                && change.opinionsOn(local.node()).stream()
                         .noneMatch(known -> known.observer().equals(self) && known.opinion() == Opinion.DOWN);
     }
 
-    /** What one change has brought into the store, and what came too late for that. */
-    private record Recorded(List<HeldOpinion> opinions, List<HeldOpinion> late, List<NodeHealth> verdicts) {}
+    /** The result of one transaction, including the opinions that were too delayed to publish. */
+    private record PublishResult(List<LocalOpinion> opinions, List<LocalOpinion> delayed, List<NodeHealth> verdicts) {}
 
     /**
-     * A state of the store.
+     * Identifies a state of the store.
      *
-     * @param contacts a store that was away may be another now, at the same revision
+     * @param contacts included because a store may have been replaced during an outage and still have the same revision
      */
-    private record Position(long contacts, Revision revision) {}
+    private record StoreVersion(long contacts, Revision revision) {}
 
-    private boolean isSettled() {
-        return settled.isPresent()
-                && settled.get().equals(new Position(store.contacts(), store.read(StateView::revision)));
+    private boolean isConverged() {
+        return convergedAt.isPresent()
+                && convergedAt.get().equals(new StoreVersion(store.connectionCount(), store.read(StateView::revision)));
     }
 
-    private void sweepAll() {
-        // Before the state is read: what is declared from here on is looked at again.
-        declaredAnew.clear();
-        settled = Optional.empty();
+    private void reconcileAll() {
+        // Clear before reading the state, so that nodes declared from now on are reconciled again.
+        redeclared.clear();
+        convergedAt = Optional.empty();
         try {
-            long contacts = store.contacts();
-            VerdictSweep.Plan plan = sweep.plan();
+            long contacts = store.connectionCount();
+            VerdictReconciler.Plan plan = reconciler.plan();
             published.clear();
-            Collection<HeldOpinion> held = opinions.allHeld();
-            carryOut(plan, held);
-            if (plan.isEmpty() && held.stream().allMatch(this::isPublished)) {
-                settled = Optional.of(new Position(contacts, plan.revision()));
+            Collection<LocalOpinion> local = opinions.allOpinions();
+            applyPlan(plan, local);
+            if (plan.isEmpty() && local.stream().allMatch(this::isPublished)) {
+                convergedAt = Optional.of(new StoreVersion(contacts, plan.revision()));
             }
         } catch (RuntimeException e) {
-            sweepWanted.set(true);
+            reconcileRequested.set(true);
             throw e;
         }
     }
 
-    private void sweepDeclaredAnew() {
-        Set<NodeId> nodes = Set.copyOf(declaredAnew);
-        declaredAnew.removeAll(nodes);
+    private void reconcileRedeclared() {
+        Set<NodeId> nodes = Set.copyOf(redeclared);
+        redeclared.removeAll(nodes);
         try {
-            VerdictSweep.Plan plan = sweep.planFor(nodes);
+            VerdictReconciler.Plan plan = reconciler.planFor(nodes);
             published.keySet().removeAll(nodes);
-            carryOut(
+            applyPlan(
                     plan,
-                    nodes.stream().flatMap(node -> opinions.held(node).stream()).toList());
+                    nodes.stream()
+                            .flatMap(node -> opinions.currentOpinion(node).stream())
+                            .toList());
         } catch (RuntimeException e) {
-            declaredAnew.addAll(nodes);
+            redeclared.addAll(nodes);
             throw e;
         }
     }
 
-    /** @param held on the nodes that the plan is for; what the store lost of it, or never got, is published again */
-    private void carryOut(VerdictSweep.Plan plan, Collection<HeldOpinion> held) {
-        plan.own().forEach(opinion -> published.put(opinion.node(), opinion));
+    /**
+     * Applies a plan.
+     *
+     * @param local the local opinions on the plan's nodes; those that are missing from the store are published again
+     */
+    private void applyPlan(VerdictReconciler.Plan plan, Collection<LocalOpinion> local) {
+        plan.ownOpinions().forEach(opinion -> published.put(opinion.node(), opinion));
         if (!opinions.isolation().isolated()) {
-            held.stream()
+            local.stream()
                     .filter(opinion -> !isPublished(opinion))
-                    .map(HeldOpinion::node)
+                    .map(LocalOpinion::node)
                     .forEach(changed::add);
             publishChanged();
         }
-        sweep.execute(plan, BATCH).forEach(this::announce);
+        reconciler.execute(plan, BATCH_SIZE).forEach(this::reportVerdict);
     }
 
-    private void announce(NodeHealth verdict) {
-        metrics.changed(verdict);
+    private void reportVerdict(NodeHealth verdict) {
+        metrics.recordVerdict(verdict);
         if (verdict.status() == HealthStatus.HEALTHY && !verdict.degraded()) {
             log.info("node {} is HEALTHY: {}", verdict.node(), verdict.reason());
         } else {
-            log.warn("node {} is {}: {}", verdict.node(), verdict.inWords(), verdict.reason());
+            log.warn("node {} is {}: {}", verdict.node(), verdict.displayStatus(), verdict.reason());
         }
     }
 }

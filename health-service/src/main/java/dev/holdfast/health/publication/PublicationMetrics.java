@@ -12,7 +12,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Counts of what was published, and how long it took. */
+/** Metrics for published opinions and committed verdicts. */
 public final class PublicationMetrics {
 
     private final Timer lag;
@@ -20,7 +20,7 @@ public final class PublicationMetrics {
 
     public PublicationMetrics(MeterRegistry registry) {
         lag = Timer.builder("holdfast.health.publish.lag")
-                .description("From the change of an opinion to its commit in the store")
+                .description("Time from an opinion change to its commit in the store")
                 .register(registry);
         for (HealthStatus status : HealthStatus.values()) {
             verdicts.put(
@@ -32,11 +32,11 @@ public final class PublicationMetrics {
         }
     }
 
-    void published(Duration after) {
-        lag.record(after.isNegative() ? Duration.ZERO : after);
+    void recordPublication(Duration delay) {
+        lag.record(delay.isNegative() ? Duration.ZERO : delay);
     }
 
-    void changed(NodeHealth verdict) {
+    void recordVerdict(NodeHealth verdict) {
         requireNonNull(verdicts.get(verdict.status())).increment();
     }
 }

@@ -9,8 +9,8 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.store.StateChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Decides on nodes inside a change of the store and records what changes, with its evidence. */
+/** Decides verdicts inside a store transaction, and records changes with their evidence. */
 final class VerdictRecorder {
 
     static final String ACTOR = "health-service";
 
     private VerdictRecorder() {}
 
-    /** Decides anew on the node and records the verdict if it changes; it is returned then. */
+    /** Decides the node's verdict. If it has changed, records and returns it. */
     static Optional<NodeHealth> decideAndRecord(StateChange change, List<Observer> observers, Node node) {
         List<NodeOpinion> opinions = change.opinionsOn(node.id());
         VerdictDecision decision = VerdictDecider.decide(
                 new VerdictSnapshot(node.id(), change.now(), observers, opinions, change.health(node.id())));
         decision.change().ifPresent(health -> {
-            String message = "Node %s is %s: %s".formatted(node.id(), health.inWords(), decision.reason());
+            String message = "Node %s is %s: %s".formatted(node.id(), health.displayStatus(), decision.reason());
             change.record(JournalEntry.of(eventFor(health), ACTOR, message)
                     .about(node.cluster(), node.id())
                     .with(evidence(decision, health, observers, opinions)));
@@ -72,11 +72,11 @@ final class VerdictRecorder {
         evidence.put("location", observer.location());
         evidence.put("live", observer.live());
         evidence.put("isolated", observer.isolated());
-        opinion.ifPresent(held -> {
-            evidence.put("opinion", held.opinion().name());
-            evidence.put("since", held.since().toString());
-            evidence.put("outcome", held.evidence().outcome().name());
-            evidence.put("detail", held.evidence().detail());
+        opinion.ifPresent(published -> {
+            evidence.put("opinion", published.opinion().name());
+            evidence.put("since", published.since().toString());
+            evidence.put("outcome", published.evidence().outcome().name());
+            evidence.put("detail", published.evidence().detail());
         });
         return evidence;
     }

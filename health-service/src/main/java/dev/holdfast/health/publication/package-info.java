@@ -1,4 +1,4 @@
-/** How opinions get into the store, and verdicts with them. */
+/** Publishes opinions and the resulting verdicts to the store. */
 @NullMarked
 package dev.holdfast.health.publication;
 

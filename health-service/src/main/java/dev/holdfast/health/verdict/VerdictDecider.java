@@ -7,35 +7,36 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Turns votes into a verdict.
+ * Derives a verdict from votes.
  *
- * <p>A majority for UP makes the node HEALTHY, a majority for DOWN makes it UNHEALTHY. Too few voting observers for any
- * majority make it UNKNOWN, which keeps what was decided last. Enough observers without a majority change nothing. A HEALTHY
- * node becomes degraded, and good again, by a majority for that.
+ * <p>A majority for UP makes the node HEALTHY, and a majority for DOWN makes it UNHEALTHY. Too few voting observers for
+ * a majority make it UNKNOWN, which retains the last decision. Enough observers without a majority change nothing.
+ * Setting or clearing the degraded flag of a HEALTHY node also requires a majority.
  */
 public final class VerdictDecider {
 
     private VerdictDecider() {}
 
-    /** Decides from the snapshot alone; equal snapshots give equal decisions. */
+    /** Decides from the snapshot alone. Equal snapshots give equal decisions. */
     public static VerdictDecision decide(VerdictSnapshot snapshot) {
-        Tally tally = Tally.of(snapshot.node(), snapshot.observers(), snapshot.opinions());
+        VoteTally tally = VoteTally.of(snapshot.node(), snapshot.observers(), snapshot.opinions());
         if (tally.up() >= tally.quorum()) {
-            return become(HealthStatus.HEALTHY, snapshot, tally, tally.inWords());
+            return transitionTo(HealthStatus.HEALTHY, snapshot, tally, tally.describe());
         }
         if (tally.down() >= tally.quorum()) {
-            return become(HealthStatus.UNHEALTHY, snapshot, tally, tally.inWords());
+            return transitionTo(HealthStatus.UNHEALTHY, snapshot, tally, tally.describe());
         }
         if (!tally.hasQuorum()) {
-            String reason = "%d of %d observers can vote, %d are needed; the last decision is kept"
+            String reason = "%d of %d observers can vote, but quorum is %d; the last decision is retained"
                     .formatted(tally.voting(), tally.expected(), tally.quorum());
-            return become(HealthStatus.UNKNOWN, snapshot, tally, reason);
+            return transitionTo(HealthStatus.UNKNOWN, snapshot, tally, reason);
         }
-        return new VerdictDecision(tally, "no majority: " + tally.inWords(), Optional.empty());
+        return new VerdictDecision(tally, "no majority: " + tally.describe(), Optional.empty());
     }
 
-    private static VerdictDecision become(HealthStatus status, VerdictSnapshot snapshot, Tally tally, String reason) {
-        // A node never judged is as unknown as one whose quorum is gone: nothing to state anew.
+    private static VerdictDecision transitionTo(
+            HealthStatus status, VerdictSnapshot snapshot, VoteTally tally, String reason) {
+        // A node without a verdict is already UNKNOWN, so a missing quorum is not a change.
         HealthStatus before = snapshot.current().map(NodeHealth::status).orElse(HealthStatus.UNKNOWN);
         boolean degradedBefore = snapshot.current().map(NodeHealth::degraded).orElse(false);
         boolean degraded = isDegraded(status, degradedBefore, tally);
@@ -60,7 +61,7 @@ public final class VerdictDecider {
         return new VerdictDecision(tally, reason, Optional.of(change));
     }
 
-    private static boolean isDegraded(HealthStatus status, boolean before, Tally tally) {
+    private static boolean isDegraded(HealthStatus status, boolean before, VoteTally tally) {
         return switch (status) {
             case HEALTHY ->
                 tally.degraded() >= tally.quorum() || (before && tally.up() - tally.degraded() < tally.quorum());

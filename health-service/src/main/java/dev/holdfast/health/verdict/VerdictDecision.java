@@ -4,10 +4,10 @@ import dev.holdfast.model.health.NodeHealth;
 import java.util.Optional;
 
 /**
- * What the votes on a node come to.
+ * The result of evaluating the votes on a node.
  *
  * @param tally the votes
- * @param reason in words, with the counts
- * @param change the new verdict, carrying the version of the one it replaces; empty when the verdict stays
+ * @param reason a description with the counts
+ * @param change the new verdict, with the version of the one that it replaces; empty if the verdict is unchanged
  */
-public record VerdictDecision(Tally tally, String reason, Optional<NodeHealth> change) {}
+public record VerdictDecision(VoteTally tally, String reason, Optional<NodeHealth> change) {}

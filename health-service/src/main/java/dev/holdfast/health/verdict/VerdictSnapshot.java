@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that a verdict on a node depends on, from one consistent view of the store.
+ * All inputs to a node's verdict, from one consistent view of the store.
  *
- * @param now by the store's clock
- * @param observers all that the store knows, dead ones included
- * @param opinions on this node, of all observers, dead ones included
- * @param current the verdict so far; empty when there has never been one
+ * @param now the time on the store's clock
+ * @param observers all observers in the store, including dead ones
+ * @param opinions all opinions on this node, including those of dead observers
+ * @param current the current verdict; empty if there has never been one
  */
 public record VerdictSnapshot(
         NodeId node, Instant now, List<Observer> observers, List<NodeOpinion> opinions, Optional<NodeHealth> current) {

@@ -1,4 +1,4 @@
-/** What a quorum of observers makes of their opinions on a node; pure. */
+/** Derives a node's verdict from the opinions of a quorum of observers. Has no side effects. */
 @NullMarked
 package dev.holdfast.health.verdict;
 

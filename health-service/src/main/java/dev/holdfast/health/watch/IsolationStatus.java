@@ -3,10 +3,10 @@ package dev.holdfast.health.watch;
 import java.time.Instant;
 
 /**
- * Whether this observer holds itself for cut off.
+ * Whether this observer considers itself isolated.
  *
- * @param failing how many nodes failed when that changed
- * @param held of how many that it held UP
- * @param since by this observer's clock
+ * @param failing number of failing nodes when the status changed
+ * @param total number of nodes that it considered UP
+ * @param since the time on this observer's clock
  */
-public record IsolationStatus(boolean isolated, int failing, int held, Instant since) {}
+public record IsolationStatus(boolean isolated, int failing, int total, Instant since) {}

@@ -1,4 +1,4 @@
-/** What this observer holds of every node, from the checks that it makes. */
+/** Tracks this observer's opinion on every node, based on its checks. */
 @NullMarked
 package dev.holdfast.health.watch;
 

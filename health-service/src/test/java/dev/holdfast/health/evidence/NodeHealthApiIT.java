@@ -17,7 +17,6 @@ import dev.holdfast.health.HealthServiceApplication;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -30,6 +29,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -51,7 +51,7 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** The whole service on a real store, checking a real server. */
+/** Runs the whole service against a real store and a real HTTP server. */
 @SpringBootTest(
         classes = HealthServiceApplication.class,
         properties = {
@@ -94,7 +94,7 @@ class NodeHealthApiIT {
         declare(store, "shop", HealthCheck.DEFAULT);
     }
 
-    /** A cluster of one node, named after it. */
+    /** Declares a cluster with one node that is named after it. */
     private static void declare(ClusterStateStore store, String name, HealthCheck check) {
         ClusterId cluster = new ClusterId(name);
         store.change(change -> {
@@ -102,7 +102,7 @@ class NodeHealthApiIT {
                     .about(REGION)
                     .about(cluster));
             change.put(new Cluster(
-                    cluster, ClusterSettings.DEFAULT.change().check(check).build(), Revision.NONE));
+                    cluster, ClusterSettings.DEFAULT.toBuilder().check(check).build(), Revision.NONE));
             return change.put(new Node(
                     new NodeId(name + "-1"),
                     cluster,
@@ -124,7 +124,7 @@ class NodeHealthApiIT {
     }
 
     @Test
-    void explainsAVerdictWithItsEvidence() {
+    void explainsVerdictWithEvidence() {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> mvc.perform(as("read", get("/api/v1/nodes/shop-1/health")))
                         .andExpect(status().isOk())
@@ -133,8 +133,8 @@ class NodeHealthApiIT {
                         .andExpect(jsonPath("$.quorum").value(1))
                         .andExpect(jsonPath("$.incarnation").value(0))
                         .andExpect(jsonPath("$.nextDeadline").isNotEmpty())
-                        .andExpect(jsonPath("$.rule").value(containsString("DOWN after 3 failures in a row")))
-                        .andExpect(jsonPath("$.reason").value("1 of 1 observers hold it UP, 0 DOWN; 1 must agree"))
+                        .andExpect(jsonPath("$.rule").value(containsString("DOWN after 3 consecutive failures")))
+                        .andExpect(jsonPath("$.reason").value("1 of 1 observers report UP, 0 DOWN; quorum is 1"))
                         .andExpect(jsonPath("$.observers", hasSize(1)))
                         .andExpect(jsonPath("$.observers[0].observer").value("health-1"))
                         .andExpect(jsonPath("$.observers[0].opinion").value("UP"))
@@ -143,8 +143,8 @@ class NodeHealthApiIT {
     }
 
     @Test
-    void namesTheClusterForWhoseSakeFailuresDoNotCount(@Autowired ClusterStateStore store) {
-        // All of the shop is in maintenance.
+    void reportsUnavailableDependency(@Autowired ClusterStateStore store) {
+        // All nodes of the shop cluster are in maintenance.
         declare(store, "page", HoldfastJson.jsonMapper().readValue("{\"dependsOn\": [\"shop\"]}", HealthCheck.class));
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> mvc.perform(as("read", get("/api/v1/nodes/page-1/health")))
@@ -155,7 +155,7 @@ class NodeHealthApiIT {
     }
 
     @Test
-    void listsTheObservers() throws Exception {
+    void listsObservers() throws Exception {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> mvc.perform(as("read", get("/api/v1/observers")))
                         .andExpect(status().isOk())
@@ -167,7 +167,7 @@ class NodeHealthApiIT {
     }
 
     @Test
-    void checksANodeOnRequest() {
+    void probesNodeOnDemand() {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> mvc.perform(as("operate", post("/api/v1/nodes/shop-1/probe")))
                         .andExpect(status().isOk())
@@ -177,7 +177,7 @@ class NodeHealthApiIT {
 
     @Test
     @Tag("system")
-    void aNodeThatSendsHeartbeatsIsHealthyUntilItStops(@Autowired ClusterStateStore store) throws Exception {
+    void nodeIsHealthyUntilHeartbeatsStop(@Autowired ClusterStateStore store) throws Exception {
         declare(
                 store,
                 "batch",
@@ -193,7 +193,7 @@ class NodeHealthApiIT {
                 .untilAsserted(() -> mvc.perform(as("read", get("/api/v1/nodes/batch-1/health")))
                         .andExpect(jsonPath("$.status").value("UNHEALTHY"))
                         .andExpect(jsonPath("$.observers[0].evidence.detail")
-                                .value(containsString("and one is due every 2 s"))));
+                                .value(containsString("expected every 2 s"))));
 
         mvc.perform(as("read", put("/api/v1/nodes/batch-1/heartbeat"))).andExpect(status().isForbidden());
         mvc.perform(as("operate", put("/api/v1/nodes/nobody/heartbeat"))).andExpect(status().isNotFound());
@@ -203,7 +203,7 @@ class NodeHealthApiIT {
     }
 
     @Test
-    void takesHintsWithAnyBodyOrNone() throws Exception {
+    void acceptsHintsWithOrWithoutBody() throws Exception {
         mvc.perform(as("service", post("/api/v1/nodes/shop-1/hints"))).andExpect(status().isAccepted());
         mvc.perform(as("service", post("/api/v1/nodes/shop-1/hints"))
                         .contentType(MediaType.APPLICATION_JSON)
@@ -212,7 +212,7 @@ class NodeHealthApiIT {
     }
 
     @Test
-    void refusesUnknownNodesHostileNamesAndCallersWithoutTheScope() throws Exception {
+    void rejectsUnknownNodesMalformedIdsAndMissingScopes() throws Exception {
         for (MockHttpServletRequestBuilder request : List.of(
                 as("operate", get("/api/v1/nodes/shop-9/health")),
                 as("operate", post("/api/v1/nodes/shop-9/probe")),

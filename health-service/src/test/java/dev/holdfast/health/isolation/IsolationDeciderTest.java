@@ -2,9 +2,9 @@ package dev.holdfast.health.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.health.isolation.Isolation.Connected;
-import dev.holdfast.health.isolation.Isolation.CutOff;
-import dev.holdfast.health.isolation.Isolation.InDoubt;
+import dev.holdfast.health.isolation.IsolationDecision.Connected;
+import dev.holdfast.health.isolation.IsolationDecision.Isolated;
+import dev.holdfast.health.isolation.IsolationDecision.Undecided;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,94 +24,97 @@ class IsolationDeciderTest {
     private static final Duration FAILING_SINCE = Duration.ofSeconds(98);
 
     @Property
-    void moreThanHalfFailingSuddenlyIsACutAndHalfIsNot(
-            @ForAll @IntRange(max = 20) int failing, @ForAll @IntRange(max = 20) int fine) {
-        Isolation decided = decide(false, true, sights(failing, fine, 0));
-        boolean cut = failing + fine >= 3 && failing > fine;
-        assertThat(decided)
-                .isEqualTo(cut ? new CutOff(failing, failing + fine) : new Connected(failing, failing + fine));
+    void isolatesOnlyWhenMoreThanHalfFailSuddenly(
+            @ForAll @IntRange(max = 20) int failing, @ForAll @IntRange(max = 20) int healthy) {
+        IsolationDecision decision = decide(false, true, nodes(failing, healthy, 0));
+        boolean isolated = failing + healthy >= 3 && failing > healthy;
+        assertThat(decision)
+                .isEqualTo(
+                        isolated
+                                ? new Isolated(failing, failing + healthy)
+                                : new Connected(failing, failing + healthy));
     }
 
     @Property
-    void anIsolatedObserverRejoinsWhenAtMostHalfFail(
-            @ForAll @IntRange(max = 20) int failing, @ForAll @IntRange(max = 20) int fine) {
-        assertThat(decide(true, false, sights(failing, fine, 0)) instanceof Connected)
-                .isEqualTo(failing <= fine);
+    void rejoinsWhenAtMostHalfFail(@ForAll @IntRange(max = 20) int failing, @ForAll @IntRange(max = 20) int healthy) {
+        assertThat(decide(true, false, nodes(failing, healthy, 0)) instanceof Connected)
+                .isEqualTo(failing <= healthy);
     }
 
     @Property
-    void itIsNeverTakenForConnectedWhileTheUncheckedCouldTipIt(
+    void isNotConnectedWhileUncheckedNodesCouldChangeResult(
             @ForAll @IntRange(max = 10) int failing,
-            @ForAll @IntRange(max = 10) int fine,
+            @ForAll @IntRange(max = 10) int healthy,
             @ForAll @IntRange(min = 1, max = 10) int unchecked) {
-        Isolation decided = decide(false, true, sights(failing, fine, unchecked));
-        if (decided instanceof Connected && failing + fine + unchecked >= 3) {
-            assertThat(failing + unchecked).isLessThanOrEqualTo(fine);
+        IsolationDecision decision = decide(false, true, nodes(failing, healthy, unchecked));
+        if (decision instanceof Connected && failing + healthy + unchecked >= 3) {
+            assertThat(failing + unchecked).isLessThanOrEqualTo(healthy);
         }
-        if (decided instanceof InDoubt inDoubt) {
-            assertThat(inDoubt.lookAt()).hasSize(unchecked);
+        if (decision instanceof Undecided undecided) {
+            assertThat(undecided.nodesToCheck()).hasSize(unchecked);
         }
     }
 
     @Example
-    void whenPatienceIsOverItDecidesOnWhatWasChecked() {
-        assertThat(decide(false, false, sights(3, 2, 6))).isInstanceOf(CutOff.class);
-        assertThat(decide(false, false, sights(2, 3, 6))).isInstanceOf(Connected.class);
+    void decidesOnCheckedNodesAfterTimeout() {
+        assertThat(decide(false, false, nodes(3, 2, 6))).isInstanceOf(Isolated.class);
+        assertThat(decide(false, false, nodes(2, 3, 6))).isInstanceOf(Connected.class);
     }
 
     @Example
-    void nodesThatFailedLongAgoDontMakeACut() {
-        List<Sight> sights = new ArrayList<>(sights(1, 1, 0));
+    void oldFailuresDoNotCauseIsolation() {
+        List<NodeReachability> nodes = new ArrayList<>(nodes(1, 1, 0));
         for (int i = 0; i < 5; i++) {
-            sights.add(sight("old-" + i, Optional.of(Duration.ofSeconds(50)), NOW));
+            nodes.add(reachability("old-" + i, Optional.of(Duration.ofSeconds(50)), NOW));
         }
-        assertThat(decide(false, true, sights)).isInstanceOf(Connected.class);
+        assertThat(decide(false, true, nodes)).isInstanceOf(Connected.class);
     }
 
     @Example
-    void anObserverThatHasNotLookedSinceDoesNotRejoin() {
-        assertThat(decide(true, false, sights(0, 1, 2))).isInstanceOf(CutOff.class);
+    void doesNotRejoinWithoutNewChecks() {
+        assertThat(decide(true, false, nodes(0, 1, 2))).isInstanceOf(Isolated.class);
         assertThat(decide(true, false, List.of())).isInstanceOf(Connected.class);
     }
 
     @Example
-    void anIsolatedObserverRejoinsWhenMostNodesAreLostForGoodAndOthersKeepAnswering() {
-        List<Sight> lost = lost(6, Duration.ofSeconds(69));
-        assertThat(decide(true, false, with(lost, answering("fine", Duration.ofSeconds(60)))))
+    void rejoinsWhenMostNodesFailPersistentlyAndOthersRespond() {
+        List<NodeReachability> lost = lost(6, Duration.ofSeconds(69));
+        assertThat(decide(true, false, with(lost, responding("fine", Duration.ofSeconds(60)))))
                 .isEqualTo(new Connected(6, 7));
-        assertThat(decide(true, false, lost)).as("nothing answers").isInstanceOf(CutOff.class);
-        assertThat(decide(true, false, with(lost, answering("fine", Duration.ofSeconds(80)))))
-                .as("something has begun to answer only now")
-                .isInstanceOf(CutOff.class);
+        assertThat(decide(true, false, lost)).as("no node responds").isInstanceOf(Isolated.class);
+        assertThat(decide(true, false, with(lost, responding("fine", Duration.ofSeconds(80)))))
+                .as("a node began to respond only recently")
+                .isInstanceOf(Isolated.class);
         assertThat(decide(
-                        true, false, with(lost(6, Duration.ofSeconds(80)), answering("fine", Duration.ofSeconds(60)))))
-                .as("they have not failed for long")
-                .isInstanceOf(CutOff.class);
-        Sight unchecked = sight("fine", Optional.empty(), Duration.ofSeconds(90));
+                        true, false, with(lost(6, Duration.ofSeconds(80)), responding("fine", Duration.ofSeconds(60)))))
+                .as("the failures are not yet persistent")
+                .isInstanceOf(Isolated.class);
+        NodeReachability unchecked = reachability("fine", Optional.empty(), Duration.ofSeconds(90));
         assertThat(decide(true, false, with(lost, unchecked)))
-                .as("what answers was not asked since")
-                .isInstanceOf(CutOff.class);
+                .as("the responding node has not been checked since the isolation")
+                .isInstanceOf(Isolated.class);
     }
 
     @Example
-    void anIsolatedObserverDoesNotRejoinWhileMostOfTheOthersFailOnAndOff() {
-        List<Sight> sights = with(lost(6, Duration.ofSeconds(60)), answering("fine", Duration.ofSeconds(60)));
-        sights.add(sight("flaky-1", Optional.of(FAILING_SINCE), FAILING_SINCE));
-        assertThat(decide(true, false, sights)).isInstanceOf(Connected.class);
-        sights.add(sight("flaky-2", Optional.of(FAILING_SINCE), FAILING_SINCE));
-        assertThat(decide(true, false, sights)).isInstanceOf(CutOff.class);
+    void doesNotRejoinWhileMostRemainingNodesFailIntermittently() {
+        List<NodeReachability> nodes =
+                with(lost(6, Duration.ofSeconds(60)), responding("fine", Duration.ofSeconds(60)));
+        nodes.add(reachability("flaky-1", Optional.of(FAILING_SINCE), FAILING_SINCE));
+        assertThat(decide(true, false, nodes)).isInstanceOf(Connected.class);
+        nodes.add(reachability("flaky-2", Optional.of(FAILING_SINCE), FAILING_SINCE));
+        assertThat(decide(true, false, nodes)).isInstanceOf(Isolated.class);
     }
 
-    private static List<Sight> lost(int count, Duration since) {
-        List<Sight> sights = new ArrayList<>();
+    private static List<NodeReachability> lost(int count, Duration since) {
+        List<NodeReachability> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            sights.add(sight("lost-" + i, Optional.of(since), Duration.ofSeconds(99)));
+            nodes.add(reachability("lost-" + i, Optional.of(since), Duration.ofSeconds(99)));
         }
-        return sights;
+        return nodes;
     }
 
-    private static Sight answering(String node, Duration since) {
-        return new Sight(
+    private static NodeReachability responding(String node, Duration since) {
+        return new NodeReachability(
                 new NodeId(node),
                 Optional.empty(),
                 Optional.of(since),
@@ -119,33 +122,34 @@ class IsolationDeciderTest {
                 SETTINGS.window());
     }
 
-    private static List<Sight> with(List<Sight> sights, Sight another) {
-        List<Sight> all = new ArrayList<>(sights);
+    private static List<NodeReachability> with(List<NodeReachability> nodes, NodeReachability another) {
+        List<NodeReachability> all = new ArrayList<>(nodes);
         all.add(another);
         return all;
     }
 
-    private static Isolation decide(boolean isolated, boolean patient, List<Sight> sights) {
+    private static IsolationDecision decide(boolean isolated, boolean canWait, List<NodeReachability> nodes) {
         return IsolationDecider.decide(
-                new IsolationSnapshot(new Outlook(NOW, sights), isolated, FAILING_SINCE, patient, SETTINGS));
+                new IsolationSnapshot(new ReachabilitySummary(NOW, nodes), isolated, FAILING_SINCE, canWait, SETTINGS));
     }
 
-    private static List<Sight> sights(int failing, int fine, int unchecked) {
-        List<Sight> sights = new ArrayList<>();
+    private static List<NodeReachability> nodes(int failing, int healthy, int unchecked) {
+        List<NodeReachability> nodes = new ArrayList<>();
         for (int i = 0; i < failing; i++) {
-            sights.add(sight("failing-" + i, Optional.of(FAILING_SINCE), FAILING_SINCE));
+            nodes.add(reachability("failing-" + i, Optional.of(FAILING_SINCE), FAILING_SINCE));
         }
-        for (int i = 0; i < fine; i++) {
-            sights.add(sight("fine-" + i, Optional.empty(), Duration.ofSeconds(99)));
+        for (int i = 0; i < healthy; i++) {
+            nodes.add(reachability("fine-" + i, Optional.empty(), Duration.ofSeconds(99)));
         }
         for (int i = 0; i < unchecked; i++) {
-            sights.add(sight("unchecked-" + i, Optional.empty(), Duration.ofSeconds(90)));
+            nodes.add(reachability("unchecked-" + i, Optional.empty(), Duration.ofSeconds(90)));
         }
-        return sights;
+        return nodes;
     }
 
-    private static Sight sight(String node, Optional<Duration> failingSince, Duration checkedAt) {
-        Optional<Duration> answeringSince = failingSince.isPresent() ? Optional.empty() : Optional.of(Duration.ZERO);
-        return new Sight(new NodeId(node), failingSince, answeringSince, Optional.of(checkedAt), SETTINGS.window());
+    private static NodeReachability reachability(String node, Optional<Duration> failingSince, Duration checkedAt) {
+        Optional<Duration> respondingSince = failingSince.isPresent() ? Optional.empty() : Optional.of(Duration.ZERO);
+        return new NodeReachability(
+                new NodeId(node), failingSince, respondingSince, Optional.of(checkedAt), SETTINGS.window());
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdfast.health.notification;
 
-import java.util.Collection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,7 +13,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
-import dev.holdfast.platform.store.postgres.StoreOnPostgres;
+import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +22,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,24 +36,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two replicas on a real store, and a real receiver. */
+/** Runs two replicas against a real store and a real receiver. */
 @Timeout(120)
 @Tag("system")
 class NotificationReplicasIT {
 
-    private static final Duration LEASE_TIME = Duration.ofSeconds(3);
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(3);
 
     private final List<Long> received = new CopyOnWriteArrayList<>();
-    private final List<Notifications> replicas = new ArrayList<>();
+    private final List<NotificationDispatcher> replicas = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private StoreOnPostgres opened;
+    private PostgresStoreFixture postgres;
     private HttpServer receiver;
     private Webhook webhook;
 
     @BeforeEach
     void open() throws IOException {
-        opened = StoreOnPostgres.open(PostgresForTests.freshDatabase());
-        journal(1);
+        postgres = PostgresStoreFixture.open(PostgresForTests.freshDatabase());
+        recordEvents(1);
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         receiver.setExecutor(threads);
         receiver.createContext("/", exchange -> {
@@ -72,13 +72,13 @@ class NotificationReplicasIT {
 
     @AfterEach
     void close() {
-        replicas.forEach(Notifications::stop);
+        replicas.forEach(NotificationDispatcher::stop);
         receiver.stop(0);
         threads.shutdownNow();
-        opened.close();
+        postgres.close();
     }
 
-    /** Leases that stop answering, as they do to a replica that is frozen. */
+    /** Blocks lease acquisition to simulate a frozen replica. */
     private static final class FreezableLeases implements Leases {
 
         private final Leases leases;
@@ -106,7 +106,9 @@ class NotificationReplicasIT {
 
         @Override
         public List<Lease> acquireAll(Collection<String> names, String holder, Duration timeToLive) {
-            return names.stream().flatMap(name -> acquire(name, holder, timeToLive).stream()).toList();
+            return names.stream()
+                    .flatMap(name -> acquire(name, holder, timeToLive).stream())
+                    .toList();
         }
 
         @Override
@@ -126,85 +128,85 @@ class NotificationReplicasIT {
     }
 
     @Test
-    void withoutAFaultEachEventArrivesOnceAndInOrder() {
-        begin("health-1", opened.leases());
-        begin("health-2", opened.leases());
+    void deliversEachEventOnceInOrder() {
+        startReplica("health-1", postgres.leases());
+        startReplica("health-2", postgres.leases());
         awaitAllDelivered();
-        List<Long> sent = journal(30);
+        List<Long> sent = recordEvents(30);
         awaitAllDelivered();
         assertThat(received).isEqualTo(sent);
     }
 
     @Test
-    void theSecondTakesOverWhenTheFirstFreezesAndTheFirstStaysOutOnceItThaws() {
-        FreezableLeases freezable = new FreezableLeases(opened.leases());
-        begin("health-1", freezable);
+    void secondReplicaTakesOverFromFrozenOneWithoutDuplicates() {
+        FreezableLeases freezable = new FreezableLeases(postgres.leases());
+        startReplica("health-1", freezable);
         awaitAllDelivered();
-        begin("health-2", opened.leases());
-        List<Long> sent = new ArrayList<>(journal(10));
+        startReplica("health-2", postgres.leases());
+        List<Long> sent = new ArrayList<>(recordEvents(10));
         awaitAllDelivered();
         freezable.frozen = true;
-        sent.addAll(journal(10));
+        sent.addAll(recordEvents(10));
         awaitAllDelivered();
 
         freezable.frozen = false;
         freezable.thawed.countDown();
         await().until(() -> !freezable.granted);
-        sent.addAll(journal(10));
+        sent.addAll(recordEvents(10));
         awaitAllDelivered();
-        assertThat(received).as("nothing is lost").containsAll(sent);
+        assertThat(received).as("no event is lost").containsAll(sent);
         assertThat(received)
-                .as("one that froze between two events repeats none")
+                .as("a replica that froze between two events sends no duplicate")
                 .isEqualTo(sent);
     }
 
     @Test
-    void theSecondTakesOverWhenTheFirstStops() {
-        Notifications first = begin("health-1", opened.leases());
+    void secondReplicaTakesOverWhenFirstStops() {
+        NotificationDispatcher first = startReplica("health-1", postgres.leases());
         awaitAllDelivered();
-        List<Long> sent = new ArrayList<>(journal(10));
+        List<Long> sent = new ArrayList<>(recordEvents(10));
         awaitAllDelivered();
-        begin("health-2", opened.leases());
+        startReplica("health-2", postgres.leases());
         first.stop();
-        sent.addAll(journal(10));
+        sent.addAll(recordEvents(10));
         awaitAllDelivered();
         assertThat(received).isEqualTo(sent);
     }
 
-    private Notifications begin(String holder, Leases leases) {
-        ClusterStateStore store = opened.store();
+    private NotificationDispatcher startReplica(String holder, Leases leases) {
+        ClusterStateStore store = postgres.store();
         WebhookSender sender =
                 new WebhookSender(HttpClient.newHttpClient(), HoldfastJson.jsonMapper(), Duration.ofSeconds(1));
         WebhookDelivery delivery = new WebhookDelivery(
                 webhook, store, sender, Duration.ofHours(1), System::nanoTime, new SimpleMeterRegistry());
-        Notifications replica = new Notifications(
+        NotificationDispatcher replica = new NotificationDispatcher(
                 List.of(delivery),
                 store,
                 leases,
                 holder,
-                LEASE_TIME,
+                LEASE_DURATION,
                 Thread.ofVirtual().factory());
         replicas.add(replica);
         replica.start();
         return replica;
     }
 
-    private List<Long> journal(int events) {
+    private List<Long> recordEvents(int events) {
         List<Long> revisions = new ArrayList<>();
         for (int i = 0; i < events; i++) {
-            Revision revision = opened.store()
+            Revision revision = postgres.store()
                     .change(change -> change.record(JournalEntry.of(EventType.OBSERVER_LOST, "test", "lost")));
             revisions.add(revision.value());
         }
         return revisions;
     }
 
-    /** Also that the webhook is known to the store: a new one is sent only what happens after that. */
+    /** Also waits until the webhook is registered in the store, because a new webhook receives only later events. */
     private void awaitAllDelivered() {
-        Revision newest = opened.store().read(view -> view.revision());
+        Revision latest = postgres.store().read(view -> view.revision());
         await().atMost(Duration.ofSeconds(60))
-                .until(() -> opened.store()
-                        .<Revision>read(view -> view.cursor(webhook.consumer()))
-                        .equals(newest));
+                .until(() -> postgres.store()
+                        .<Revision>read(view -> view.cursor(webhook.consumerId()))
+                        .equals(latest));
     }
 }

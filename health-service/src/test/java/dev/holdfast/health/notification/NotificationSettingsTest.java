@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
 
-/** Pins the names and defaults of what an operator configures. */
+/** Pins the names and defaults of the notification settings. */
 class NotificationSettingsTest {
 
     private static final String FIRST = "holdfast.notifications.webhooks[0].";
@@ -30,17 +30,17 @@ class NotificationSettingsTest {
     static class Wiring {}
 
     @Test
-    void nobodyIsToldByDefault() {
+    void hasNoWebhooksByDefault() {
         runner.run(context -> {
             NotificationSettings settings = context.getBean(NotificationSettings.class);
             assertThat(settings.webhooks()).isEmpty();
             assertThat(settings.timeout()).isEqualTo(Duration.ofSeconds(5));
-            assertThat(settings.giveUpAfter()).isEqualTo(Duration.ofHours(1));
+            assertThat(settings.maxRetryDuration()).isEqualTo(Duration.ofHours(1));
         });
     }
 
     @Test
-    void aWebhookNeedsOnlyAUrl() {
+    void webhookRequiresOnlyUrl() {
         runner.withPropertyValues(FIRST + "url=https://me:password@alerts.example.com/hook?key=1")
                 .run(context -> {
                     Webhook webhook = context.getBean(NotificationSettings.class)
@@ -54,7 +54,7 @@ class NotificationSettingsTest {
                                     EventType.NODE_BECAME_UNHEALTHY,
                                     EventType.NODE_HEALTH_BECAME_UNKNOWN,
                                     EventType.REGION_FAILED,
-                                    EventType.REGION_KEPT,
+                                    EventType.REGION_FAILOVER_SKIPPED,
                                     EventType.OBSERVER_LOST,
                                     EventType.OBSERVER_BECAME_ISOLATED);
                     assertThat(webhook.host()).isEqualTo("https://alerts.example.com");
@@ -63,14 +63,14 @@ class NotificationSettingsTest {
     }
 
     @Test
-    void everySettingHasItsName() {
+    void bindsEverySetting() {
         runner.withPropertyValues(
                         FIRST + "url=http://127.0.0.1:9/x",
                         FIRST + "secret=long enough",
                         FIRST + "events=OPERATION_FAILED",
                         FIRST + "regions=eu,us",
                         "holdfast.notifications.timeout=2s",
-                        "holdfast.notifications.give-up-after=10m")
+                        "holdfast.notifications.max-retry-duration=10m")
                 .run(context -> {
                     NotificationSettings settings = context.getBean(NotificationSettings.class);
                     assertThat(settings.webhooks())
@@ -80,21 +80,21 @@ class NotificationSettingsTest {
                                     Set.of(EventType.OPERATION_FAILED),
                                     Set.of(new RegionId("eu"), new RegionId("us"))));
                     assertThat(settings.timeout()).isEqualTo(Duration.ofSeconds(2));
-                    assertThat(settings.giveUpAfter()).isEqualTo(Duration.ofMinutes(10));
+                    assertThat(settings.maxRetryDuration()).isEqualTo(Duration.ofMinutes(10));
                 });
     }
 
     @Test
-    void whatIsNoUrlOrIsNamedTwiceIsRefused() {
-        refuses("url must be such as https://alerts.example.com/hook", FIRST + "url=file:///etc/passwd");
-        refuses("url must be such as https://alerts.example.com/hook", FIRST + "secret=long enough");
-        refuses(
-                "names http://a.example twice with the same URL",
+    void rejectsInvalidOrDuplicateUrl() {
+        assertRejected("url must be an http or https URL", FIRST + "url=file:///etc/passwd");
+        assertRejected("url must be an http or https URL", FIRST + "secret=long enough");
+        assertRejected(
+                "has a duplicate URL for http://a.example",
                 FIRST + "url=http://me:password@a.example/x",
                 "holdfast.notifications.webhooks[1].url=http://me:password@a.example/x");
     }
 
-    private void refuses(String reason, String... properties) {
+    private void assertRejected(String reason, String... properties) {
         runner.withPropertyValues(properties)
                 .run(context -> assertThat(context)
                         .getFailure()

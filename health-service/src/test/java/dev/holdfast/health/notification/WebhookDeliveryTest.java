@@ -9,11 +9,10 @@ import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.api.JournalEventView;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.notification.NotificationSettings.Webhook;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.platform.store.Lease;
-import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
@@ -21,7 +20,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -54,7 +54,7 @@ class WebhookDeliveryTest {
 
     private static final String SECRET = "a shared secret";
 
-    private static final Duration LEASE_TIME = Duration.ofSeconds(15);
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
 
     private record Received(JournalEventView event, String signature, String body) {}
 
@@ -64,7 +64,7 @@ class WebhookDeliveryTest {
     private final List<Received> received = new CopyOnWriteArrayList<>();
     private final AtomicInteger status = new AtomicInteger(200);
     private final AtomicReference<Headers> headers = new AtomicReference<>(new Headers());
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch testFinished = new CountDownLatch(1);
     private volatile boolean stalls;
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -88,7 +88,7 @@ class WebhookDeliveryTest {
             exchange.sendResponseHeaders(status.get(), stalls ? 100 : -1);
             if (stalls) {
                 exchange.getResponseBody().flush();
-                awaitEnd();
+                awaitTestFinished();
             }
             exchange.close();
         });
@@ -98,121 +98,121 @@ class WebhookDeliveryTest {
 
     @AfterEach
     void stop() {
-        over.countDown();
+        testFinished.countDown();
         server.stop(0);
         threads.shutdownNow();
     }
 
     @Test
-    void beginsAtTheNewestEventAndDeliversInOrderWithASignature() throws Exception {
-        journal(EventType.NODE_BECAME_UNHEALTHY, "before its time");
+    void startsAtLatestEventAndDeliversSignedEventsInOrder() throws Exception {
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "before registration");
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         assertThat(delivery.deliver(() -> lease)).isEmpty();
-        journal(EventType.NODE_BECAME_UNHEALTHY, "one");
-        journal(EventType.CLUSTER_DECLARED, "of no interest");
-        journal(EventType.NODE_BECAME_HEALTHY, "two");
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
+        recordEvent(EventType.CLUSTER_DECLARED, "filtered out");
+        recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
         assertThat(delivery.deliver(() -> lease)).isEmpty();
-        assertThat(received).extracting(got -> got.event().message()).containsExactly("one", "two");
+        assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two");
         assertThat(received)
-                .allSatisfy(got -> assertThat(got.signature())
+                .allSatisfy(request -> assertThat(request.signature())
                         .isEqualTo("sha256="
-                                + WebhookSender.sign(SECRET, got.body().getBytes(StandardCharsets.UTF_8))));
-        assertThat(store.<Revision>read(view -> view.cursor(webhook.consumer())))
+                                + WebhookSender.sign(SECRET, request.body().getBytes(StandardCharsets.UTF_8))));
+        assertThat(store.<Revision>read(view -> view.cursor(webhook.consumerId())))
                 .isEqualTo(new Revision(4));
     }
 
     @Test
-    void theFirstEventsOfAnEmptyJournalAreDelivered() throws Exception {
+    void deliversFirstEventOfEmptyJournal() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         delivery.deliver(() -> lease);
-        journal(EventType.NODE_BECAME_UNHEALTHY, "the very first");
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "the very first");
         delivery.deliver(() -> lease);
         assertThat(received).hasSize(1);
     }
 
     @Test
-    void aFailureIsTriedAgainLaterAndLaterAndHoldsUpWhatComesAfter() throws Exception {
+    void retriesWithBackoffAndBlocksLaterEvents() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         delivery.deliver(() -> lease);
-        journal(EventType.NODE_BECAME_UNHEALTHY, "one");
-        journal(EventType.NODE_BECAME_HEALTHY, "two");
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
+        recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
         status.set(503);
         assertThat(delivery.deliver(() -> lease)).contains(Duration.ofMillis(500));
         assertThat(delivery.deliver(() -> lease)).contains(Duration.ofSeconds(1));
         assertThat(delivery.deliver(() -> lease)).contains(Duration.ofSeconds(2));
         status.set(200);
         assertThat(delivery.deliver(() -> lease)).isEmpty();
-        assertThat(received).extracting(got -> got.event().message()).containsExactly("one", "two");
+        assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two");
     }
 
     @Test
-    void afterABoundedTimeAnEventIsGivenUpAndTheNextOnesGoOn() throws Exception {
+    void dropsEventAfterMaxRetryDurationAndContinues() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         delivery.deliver(() -> lease);
-        journal(EventType.NODE_BECAME_UNHEALTHY, "one");
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         status.set(500);
         delivery.deliver(() -> lease);
         seconds.addAndGet(3_600);
         assertThat(delivery.deliver(() -> lease("a"))).isEmpty();
         status.set(200);
-        journal(EventType.NODE_BECAME_HEALTHY, "two");
+        recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
         delivery.deliver(() -> lease("a"));
-        assertThat(received).extracting(got -> got.event().message()).containsExactly("two");
+        assertThat(received).extracting(request -> request.event().message()).containsExactly("two");
         assertThat(meters.get("holdfast.notifications")
-                        .tag("result", "given_up")
+                        .tag("result", "aborted")
                         .counter()
                         .count())
                 .isEqualTo(1);
     }
 
     @Test
-    void theNextLeaderGoesOnWhereTheLastStoppedAndTheLastMovesNothingMore() throws Exception {
+    void newLeaseHolderResumesAndFormerCannotAdvanceCursor() throws Exception {
         WebhookDelivery first = delivery(webhook);
         Lease firstLease = lease("a");
         first.deliver(() -> firstLease);
-        journal(EventType.NODE_BECAME_UNHEALTHY, "one");
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         first.deliver(() -> firstLease);
 
         seconds.addAndGet(60);
         Lease secondLease = lease("b");
-        journal(EventType.NODE_BECAME_HEALTHY, "two");
+        recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
         assertThatThrownBy(() -> first.deliver(() -> firstLease)).isInstanceOf(LeaseLostException.class);
-        assertThat(store.<Revision>read(view -> view.cursor(webhook.consumer())))
+        assertThat(store.<Revision>read(view -> view.cursor(webhook.consumerId())))
                 .isEqualTo(new Revision(1));
         WebhookDelivery second = delivery(webhook);
         second.deliver(() -> secondLease);
-        assertThat(received).extracting(got -> got.event().message()).containsExactly("one", "two", "two");
+        assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two", "two");
     }
 
     @Test
-    void aReceiverThatTakesAnEventAndNeverEndsItsAnswerHoldsUpNothing() throws Exception {
+    void doesNotWaitForResponseBody() throws Exception {
         stalls = true;
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         delivery.deliver(() -> lease);
-        journal(EventType.NODE_BECAME_UNHEALTHY, "one");
-        journal(EventType.NODE_BECAME_HEALTHY, "two");
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
+        recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
         assertThat(delivery.deliver(() -> lease)).isEmpty();
-        assertThat(received).extracting(got -> got.event().message()).containsExactly("one", "two");
+        assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two");
     }
 
     @Test
-    void aReceiverThatAcceptsAndSaysNothingIsTriedAgainLater() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            WebhookDelivery delivery = delivery(webhook(silent.getLocalPort()), Duration.ofMillis(200));
+    void retriesAfterResponseTimeout() throws Exception {
+        try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            WebhookDelivery delivery = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMillis(200));
             Lease lease = lease("a");
             delivery.deliver(() -> lease);
-            journal(EventType.NODE_BECAME_UNHEALTHY, "one");
+            recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
             assertThat(delivery.deliver(() -> lease)).contains(Duration.ofMillis(500));
         }
     }
 
     @Test
-    void credentialsInTheUrlGoToTheReceiverAndIntoNoMetric() throws Exception {
+    void sendsUrlCredentialsAndOmitsThemFromMetrics() throws Exception {
         Webhook withCredentials = new Webhook(
                 URI.create(
                         "http://me:pass%20word@127.0.0.1:" + server.getAddress().getPort() + "/hook"),
@@ -222,7 +222,7 @@ class WebhookDeliveryTest {
         WebhookDelivery delivery = delivery(withCredentials);
         Lease lease = lease("a");
         delivery.deliver(() -> lease);
-        journal(EventType.OBSERVER_LOST, "lost");
+        recordEvent(EventType.OBSERVER_LOST, "lost");
         delivery.deliver(() -> lease);
         assertThat(headers.get().getFirst("Authorization")).isEqualTo("Basic bWU6cGFzcyB3b3Jk");
         assertThat(meters.getMeters())
@@ -231,48 +231,48 @@ class WebhookDeliveryTest {
     }
 
     @Test
-    void theLeaseIsRenewedBeforeEachAttempt() throws Exception {
+    void renewsLeaseBeforeEachAttempt() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
         delivery.deliver(() -> lease);
-        journal(EventType.NODE_BECAME_UNHEALTHY, "one");
-        journal(EventType.NODE_BECAME_HEALTHY, "two");
+        recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
+        recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
         AtomicInteger renewals = new AtomicInteger();
         assertThatThrownBy(() -> delivery.deliver(() -> {
                     if (renewals.incrementAndGet() == 3) {
-                        throw new LeaseLostException("on purpose");
+                        throw new LeaseLostException("simulated");
                     }
                     return lease;
                 }))
                 .isInstanceOf(LeaseLostException.class);
-        assertThat(received).extracting(got -> got.event().message()).containsExactly("one");
+        assertThat(received).extracting(request -> request.event().message()).containsExactly("one");
     }
 
     @Test
-    void aReceiverThatNeverAnswersHoldsUpNoOther() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            WebhookDelivery stuck = delivery(webhook(silent.getLocalPort()), Duration.ofMinutes(10));
-            Notifications notifications = new Notifications(
+    void unresponsiveReceiverDoesNotBlockOthers() throws Exception {
+        try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            WebhookDelivery stuck = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMinutes(10));
+            NotificationDispatcher notificationDispatcher = new NotificationDispatcher(
                     List.of(stuck, delivery(webhook)),
                     store,
                     store,
                     "health-1",
-                    LEASE_TIME,
+                    LEASE_DURATION,
                     Thread.ofVirtual().factory());
-            notifications.start();
+            notificationDispatcher.start();
             try {
                 await().untilAsserted(() -> {
-                    journal(EventType.OBSERVER_LOST, "lost");
+                    recordEvent(EventType.OBSERVER_LOST, "lost");
                     assertThat(received).hasSizeGreaterThan(3);
                 });
             } finally {
-                notifications.stop();
+                notificationDispatcher.stop();
             }
         }
     }
 
     @Test
-    void whoWatchesARegionHearsOfItsNodesAndOfWhatIsAboutNoRegion() throws Exception {
+    void regionFilterMatchesItsNodesAndEventsWithoutRegion() throws Exception {
         RegionId eu = new RegionId("eu");
         ClusterId shop = new ClusterId("shop");
         store.change(change -> {
@@ -294,14 +294,16 @@ class WebhookDeliveryTest {
         }
         store.change(change -> change.record(
                 JournalEntry.of(EventType.OBSERVER_LOST, "test", "in us").about(new RegionId("us"))));
-        journal(EventType.OBSERVER_LOST, "anywhere");
+        recordEvent(EventType.OBSERVER_LOST, "anywhere");
         delivery.deliver(() -> lease);
-        assertThat(received).extracting(got -> got.event().message()).containsExactly("eu-1", "removed", "anywhere");
+        assertThat(received)
+                .extracting(request -> request.event().message())
+                .containsExactly("eu-1", "removed", "anywhere");
     }
 
     /** Test case 2 of RFC 4231. */
     @Test
-    void signsAsReceiversExpect() {
+    void signsWithHmacSha256() {
         assertThat(WebhookSender.sign("Jefe", "what do ya want for nothing?".getBytes(StandardCharsets.US_ASCII)))
                 .isEqualTo("5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
     }
@@ -324,19 +326,19 @@ class WebhookDeliveryTest {
                 Set.of(regions));
     }
 
-    private void awaitEnd() {
+    private void awaitTestFinished() {
         try {
-            over.await();
+            testFinished.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     private Lease lease(String holder) {
-        return store.acquire("webhook", holder, LEASE_TIME).orElseThrow();
+        return store.acquire("webhook", holder, LEASE_DURATION).orElseThrow();
     }
 
-    private void journal(EventType type, String message) {
+    private void recordEvent(EventType type, String message) {
         store.change(change -> change.record(JournalEntry.of(type, "test", message)));
     }
 }

@@ -11,20 +11,20 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** An observer that has yet to begin, and so watches no node. */
+/** Creates an observer that has not started and therefore checks no nodes. */
 public final class IdleObserver {
 
     private IdleObserver() {}
 
     public static LocalObserver on(InMemoryClusterStateStore store) {
-        Scheduler here = Schedulers.immediate();
-        Surroundings world = new Surroundings(
+        Scheduler immediate = Schedulers.immediate();
+        ObserverContext context = new ObserverContext(
                 store,
                 store,
                 target -> Mono.empty(),
-                here,
-                here,
-                here,
+                immediate,
+                immediate,
+                immediate,
                 () -> 0,
                 () -> Instant.EPOCH,
                 new Random(1),
@@ -32,7 +32,7 @@ public final class IdleObserver {
         return new LocalObserver(
                 new ObserverSettings(new ObserverId("health-1"), "zone-a", 3),
                 new IsolationSettings(Duration.ofSeconds(10), 3),
-                world,
+                context,
                 Thread::new);
     }
 }

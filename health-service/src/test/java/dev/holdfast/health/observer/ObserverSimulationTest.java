@@ -3,10 +3,10 @@ package dev.holdfast.health.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.health.observer.SimulatedWorld.Cut;
-import dev.holdfast.health.observer.SimulatedWorld.Member;
-import dev.holdfast.health.observer.SimulatedWorld.NodeBehaviour;
-import dev.holdfast.health.watch.Watch;
+import dev.holdfast.health.observer.SimulatedWorld.NodeBehavior;
+import dev.holdfast.health.observer.SimulatedWorld.Partition;
+import dev.holdfast.health.observer.SimulatedWorld.Replica;
+import dev.holdfast.health.watch.OpinionTracker;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The whole way from checks to verdicts, with three observers on one store. */
+/** Simulates the whole path from checks to verdicts, with three observers on one store. */
 class ObserverSimulationTest {
 
     private static final Duration BOUND = HealthCheck.DEFAULT
@@ -41,15 +41,15 @@ class ObserverSimulationTest {
             .multipliedBy(HealthCheck.DEFAULT.fall())
             .plus(HealthCheck.DEFAULT.timeout());
 
-    private static final Endpoint ELSEWHERE = new Endpoint("10.0.0.2", 8080);
+    private static final Endpoint NEW_ADDRESS = new Endpoint("10.0.0.2", 8080);
 
-    private static final NodeBehaviour HANGS = (asking, now) -> ProbeOutcome.TIMEOUT;
+    private static final NodeBehavior HANGS = (observerId, now) -> ProbeOutcome.TIMEOUT;
 
-    private static final NodeBehaviour REFUSES = (asking, now) -> ProbeOutcome.REFUSED;
+    private static final NodeBehavior REFUSES = (observerId, now) -> ProbeOutcome.REFUSED;
 
     @Test
-    void findsNewNodesHealthyWithinAnInterval() {
-        SimulatedWorld world = settled(1, 4);
+    void marksNewNodesHealthyWithinOneInterval() {
+        SimulatedWorld world = startedWorld(1, 4);
         assertThat(world.verdicts()).hasSize(4).allSatisfy(event -> {
             assertThat(event.entry().type()).isEqualTo(EventType.NODE_BECAME_HEALTHY);
             assertThat(event.at()).isBefore(SimulatedWorld.START.plusMillis(1_100));
@@ -59,11 +59,11 @@ class ObserverSimulationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void findsAFrozenNodeWithinTheBoundWhateverThePhase(long seed) {
-        SimulatedWorld world = settled(seed, 4);
+    void detectsFrozenNodeWithinBoundAtAnyPhase(long seed) {
+        SimulatedWorld world = startedWorld(seed, 4);
         world.advance(Duration.ofMillis(new Random(seed).nextInt(1_000)));
         Instant frozen = world.clock.instant();
-        world.behaviours.put(new NodeId("shop-2"), HANGS);
+        world.behaviors.put(new NodeId("shop-2"), HANGS);
         world.advance(Duration.ofSeconds(10));
 
         JournalEvent verdict = world.events(EventType.NODE_BECAME_UNHEALTHY).getFirst();
@@ -76,33 +76,33 @@ class ObserverSimulationTest {
     }
 
     @Test
-    void aNodeThatIsBackIsHealthyAfterRiseIntervals() {
-        SimulatedWorld world = settled(3, 4);
-        world.behaviours.put(new NodeId("shop-2"), REFUSES);
+    void recoveredNodeIsHealthyAfterRiseIntervals() {
+        SimulatedWorld world = startedWorld(3, 4);
+        world.behaviors.put(new NodeId("shop-2"), REFUSES);
         world.advance(Duration.ofSeconds(10));
-        Instant back = world.clock.instant();
-        world.behaviours.remove(new NodeId("shop-2"));
+        Instant recoveredAt = world.clock.instant();
+        world.behaviors.remove(new NodeId("shop-2"));
         world.advance(Duration.ofSeconds(10));
 
         JournalEvent verdict = world.verdicts().getLast();
         assertThat(verdict.entry().type()).isEqualTo(EventType.NODE_BECAME_HEALTHY);
-        assertThat(Duration.between(back, verdict.at())).isLessThan(Duration.ofMillis(3_500));
+        assertThat(Duration.between(recoveredAt, verdict.at())).isLessThan(Duration.ofMillis(3_500));
     }
 
     @Test
-    void aNodeThatWorksBadlyIsDegradedOnceAndGoodOnceItWorksWell() {
-        SimulatedWorld world = settled(4, 4);
-        world.behaviours.put(new NodeId("shop-2"), (asking, now) -> ProbeOutcome.DEGRADED);
+    void marksNodeDegradedOnceAndClearsItAfterRecovery() {
+        SimulatedWorld world = startedWorld(4, 4);
+        world.behaviors.put(new NodeId("shop-2"), (observerId, now) -> ProbeOutcome.DEGRADED);
         world.advance(Duration.ofSeconds(20));
         assertThat(world.health("shop-2").degraded()).isTrue();
         assertThat(world.health("shop-2").routable()).isTrue();
         assertThat(world.events(EventType.NODE_BECAME_DEGRADED)).hasSize(1);
         assertThat(world.opinionsOn("shop-2")).hasSize(3).allMatch(NodeOpinion::degraded);
 
-        // Now and then a slow answer is no reason.
-        world.behaviours.put(
+        // An occasional slow response does not make the node degraded.
+        world.behaviors.put(
                 new NodeId("shop-2"),
-                (asking, now) -> now.toSeconds() % 5 == 0 ? ProbeOutcome.DEGRADED : ProbeOutcome.SUCCESS);
+                (observerId, now) -> now.toSeconds() % 5 == 0 ? ProbeOutcome.DEGRADED : ProbeOutcome.SUCCESS);
         world.advance(Duration.ofSeconds(60));
         assertThat(world.health("shop-2").degraded()).isFalse();
         assertThat(world.events(EventType.NODE_BECAME_DEGRADED)).hasSize(1);
@@ -110,43 +110,44 @@ class ObserverSimulationTest {
     }
 
     @Test
-    void aNodeThatKeepsFailingProvesItselfForLongerWhereThatIsDeclared() {
+    void flapDampingExtendsRecoveryPeriod() {
         SimulatedWorld world = new SimulatedWorld(6);
-        world.declare("shop", check("{'flapDamping': {'limit': 2, 'proof': '3m'}}"), 4);
+        world.declare("shop", check("{'flapDamping': {'limit': 2, 'recoveryPeriod': '3m'}}"), 4);
         world.observers(3);
         NodeId node = new NodeId("shop-2");
         for (int i = 0; i < 2; i++) {
             world.advance(Duration.ofSeconds(60));
             assertThat(world.health("shop-2").routable()).isTrue();
-            world.behaviours.put(node, REFUSES);
+            world.behaviors.put(node, REFUSES);
             world.advance(Duration.ofSeconds(10));
-            world.behaviours.remove(node);
+            world.behaviors.remove(node);
         }
-        Watch watch = world.members.values().iterator().next().work.watch();
+        OpinionTracker tracker =
+                world.replicas.values().iterator().next().runtime.tracker();
         world.advance(Duration.ofSeconds(170));
         assertThat(world.health("shop-2").routable()).isFalse();
         assertThat(Duration.between(
-                        world.clock.instant(), watch.dampedUntil(node).orElseThrow()))
+                        world.clock.instant(), tracker.dampedUntil(node).orElseThrow()))
                 .isBetween(Duration.ofSeconds(8), Duration.ofSeconds(12));
         world.advance(Duration.ofSeconds(15));
         assertThat(world.health("shop-2").routable()).isTrue();
-        assertThat(watch.dampedUntil(node)).isEmpty();
+        assertThat(tracker.dampedUntil(node)).isEmpty();
     }
 
     @Test
-    void aRestartOfTheObserversReleasesNoNodeThatHasToProveItself() {
+    void flapDampingSurvivesObserverRestarts() {
         SimulatedWorld world = new SimulatedWorld(7);
-        world.declare("shop", check("{'flapDamping': {'limit': 2, 'proof': '3m'}}"), 4);
+        world.declare("shop", check("{'flapDamping': {'limit': 2, 'recoveryPeriod': '3m'}}"), 4);
         world.observers(3);
         NodeId node = new NodeId("shop-2");
         for (int i = 0; i < 2; i++) {
             world.advance(Duration.ofSeconds(60));
-            world.behaviours.put(node, REFUSES);
+            world.behaviors.put(node, REFUSES);
             world.advance(Duration.ofSeconds(10));
-            world.behaviours.remove(node);
+            world.behaviors.remove(node);
         }
-        for (Member member : List.copyOf(world.members.values())) {
-            member.restart();
+        for (Replica replica : List.copyOf(world.replicas.values())) {
+            replica.restart();
             world.advance(Duration.ofSeconds(10));
         }
         world.advance(Duration.ofSeconds(140));
@@ -154,32 +155,32 @@ class ObserverSimulationTest {
         world.advance(Duration.ofSeconds(40));
         assertThat(world.health("shop-2").routable()).isTrue();
 
-        // The past counts as well: one more fall is one too many again.
-        world.behaviours.put(node, REFUSES);
+        // Earlier transitions still count, so one more failure triggers damping again.
+        world.behaviors.put(node, REFUSES);
         world.advance(Duration.ofSeconds(10));
-        world.behaviours.remove(node);
-        world.members.values().forEach(Member::restart);
+        world.behaviors.remove(node);
+        world.replicas.values().forEach(Replica::restart);
         world.advance(Duration.ofSeconds(60));
         assertThat(world.health("shop-2").routable()).isFalse();
     }
 
     @Test
-    void moreThanThreeObserversShareTheNodesAndTakeOverWhatALostOneWatched() {
+    void distributesNodesAmongObserversAndReassignsThemAfterLoss() {
         SimulatedWorld world = new SimulatedWorld(11);
         world.declare("shop", HealthCheck.DEFAULT, 40);
-        List<Member> observers = world.observers(5);
+        List<Replica> observers = world.observers(5);
         world.advance(Duration.ofSeconds(10));
         world.assertAllHealthy();
         assertThat(world.allHealth())
                 .allSatisfy(health -> assertThat(world.opinionsOn(health.node().value()))
-                        .as("each node is watched by three")
+                        .as("each node is assigned to three observers")
                         .hasSize(3));
         assertThat(observers)
-                .allSatisfy(
-                        observer -> assertThat(observer.work.watch().allHeld()).hasSizeBetween(12, 36));
+                .allSatisfy(observer ->
+                        assertThat(observer.runtime.tracker().allOpinions()).hasSizeBetween(12, 36));
 
-        Member lost = observers.getFirst();
-        lost.work.dispose();
+        Replica lost = observers.getFirst();
+        lost.runtime.dispose();
         world.advance(Duration.ofSeconds(20));
         world.assertAllHealthy();
         assertThat(world.events(EventType.NODE_HEALTH_BECAME_UNKNOWN)).isEmpty();
@@ -188,36 +189,36 @@ class ObserverSimulationTest {
                         .filteredOn(opinion -> !opinion.observer().equals(lost.settings.id()))
                         .hasSize(3));
 
-        world.behaviours.put(new NodeId("shop-7"), REFUSES);
+        world.behaviors.put(new NodeId("shop-7"), REFUSES);
         world.advance(Duration.ofSeconds(10));
         assertThat(world.health("shop-7").status()).isEqualTo(HealthStatus.UNHEALTHY);
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).hasSize(1);
     }
 
     @ParameterizedTest
-    @EnumSource(Cut.class)
-    void oneObserverCutOffChangesNothing(Cut cut) {
-        SimulatedWorld world = settled(5, 6);
+    @EnumSource(Partition.class)
+    void onePartitionedObserverChangesNoVerdict(Partition partition) {
+        SimulatedWorld world = startedWorld(5, 6);
         int before = world.verdicts().size();
-        Member one = world.members.values().iterator().next();
-        one.cuts.add(cut);
+        Replica one = world.replicas.values().iterator().next();
+        one.partitions.add(partition);
         world.advance(Duration.ofSeconds(60));
         assertThat(world.verdicts()).hasSize(before);
-        one.cuts.clear();
+        one.partitions.clear();
         world.advance(Duration.ofSeconds(60));
         assertThat(world.verdicts()).hasSize(before);
-        assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).hasSize(cut == Cut.NODES ? 1 : 0);
-        assertThat(world.events(EventType.OBSERVER_REJOINED)).hasSize(cut == Cut.NODES ? 1 : 0);
-        assertThat(world.events(EventType.OBSERVER_LOST)).hasSize(cut == Cut.STORE ? 1 : 0);
+        assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).hasSize(partition == Partition.NODES ? 1 : 0);
+        assertThat(world.events(EventType.OBSERVER_REJOINED)).hasSize(partition == Partition.NODES ? 1 : 0);
+        assertThat(world.events(EventType.OBSERVER_LOST)).hasSize(partition == Partition.STORE ? 1 : 0);
         assertThat(world.allObservers()).allMatch(Observer::votes);
     }
 
     @ParameterizedTest
-    @EnumSource(Cut.class)
-    void twoObserversCutOffMakeVerdictsUnknownAndKeepWhatWasDecided(Cut cut) {
-        SimulatedWorld world = settled(6, 6);
-        List<Member> two = world.members.values().stream().limit(2).toList();
-        two.forEach(member -> member.cuts.add(cut));
+    @EnumSource(Partition.class)
+    void twoPartitionedObserversMakeVerdictsUnknownAndRetainLastDecision(Partition partition) {
+        SimulatedWorld world = startedWorld(6, 6);
+        List<Replica> two = world.replicas.values().stream().limit(2).toList();
+        two.forEach(replica -> replica.partitions.add(partition));
         world.advance(Duration.ofMinutes(2));
         assertThat(world.allHealth()).hasSize(6).allSatisfy(health -> {
             assertThat(health.status()).isEqualTo(HealthStatus.UNKNOWN);
@@ -226,7 +227,7 @@ class ObserverSimulationTest {
         });
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).isEmpty();
 
-        two.forEach(member -> member.cuts.clear());
+        two.forEach(replica -> replica.partitions.clear());
         world.advance(Duration.ofSeconds(20));
         assertThat(world.allHealth()).allMatch(health -> health.status() == HealthStatus.HEALTHY);
         assertThat(world.verdicts()).hasSize(18);
@@ -235,37 +236,37 @@ class ObserverSimulationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void noDownOpinionSlipsOutOfACutThatHitsClustersOfAllRhythms(long seed) {
+    void partitionCausesNoDownOpinionAtAnyCheckInterval(long seed) {
         SimulatedWorld world = new SimulatedWorld(seed);
         world.declare("fast", check(Duration.ofMillis(250), Duration.ofMillis(200), 1), 2);
         world.declare("shop", HealthCheck.DEFAULT, 3);
         world.declare("slow", check(Duration.ofSeconds(20), Duration.ofSeconds(5), 3), 10);
         world.observer("health-1", 1);
         world.advance(Duration.ofSeconds(30 + seed));
-        world.members.values().forEach(member -> member.cuts.add(Cut.NODES));
+        world.replicas.values().forEach(replica -> replica.partitions.add(Partition.NODES));
         world.advance(Duration.ofMinutes(5));
-        world.members.values().forEach(member -> member.cuts.clear());
+        world.replicas.values().forEach(replica -> replica.partitions.clear());
         world.advance(Duration.ofSeconds(30));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).isEmpty();
         assertThat(world.allHealth()).hasSize(15).allMatch(health -> health.status() == HealthStatus.HEALTHY);
     }
 
     @Test
-    void killedNodesAreReportedHoweverManyTheyAre() {
-        SimulatedWorld world = settled(8, 4);
+    void reportsAnyNumberOfKilledNodes() {
+        SimulatedWorld world = startedWorld(8, 4);
         for (int i = 1; i <= 4; i++) {
-            world.behaviours.put(new NodeId("shop-" + i), REFUSES);
+            world.behaviors.put(new NodeId("shop-" + i), REFUSES);
         }
         world.advance(BOUND);
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).hasSize(4);
         assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).isEmpty();
     }
 
-    /** {@code -Dholdfast.bound.seeds=1000} for the long run. */
+    /** Use {@code -Dholdfast.bound.seeds=1000} for a long run. */
     @ParameterizedTest
     @CsvSource({"1,3", "2,3", "3,3", "4,3", "1,2", "2,2", "3,2", "4,2"})
     @Tag("system")
-    void findsFrozenNodesWithinTheBoundBesideClustersThatAreCheckedRarely(int frozen, int fall) {
+    void detectsFrozenNodesWithinBoundDespiteRarelyCheckedClusters(int frozen, int fall) {
         HealthCheck fast = check(Duration.ofMillis(250), Duration.ofMillis(200), fall);
         Duration bound = fast.interval().multipliedBy(fall).plus(fast.timeout());
         for (long seed = 0; seed < Integer.getInteger("holdfast.bound.seeds", 20); seed++) {
@@ -280,7 +281,7 @@ class ObserverSimulationTest {
             for (int node = 1; node <= frozen; node++) {
                 NodeId id = new NodeId("fast-" + node);
                 frozenAt.put(id, world.clock.instant());
-                world.behaviours.put(id, HANGS);
+                world.behaviors.put(id, HANGS);
                 world.advance(Duration.ofMillis(random.nextInt(400)));
             }
             world.advance(Duration.ofSeconds(5));
@@ -297,10 +298,10 @@ class ObserverSimulationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void mostNodesLostForGoodFreezeTheVerdictsOnAllForAWhileOnly(int left) {
-        SimulatedWorld world = settled(19, 10);
-        for (int node = left + 1; node <= 10; node++) {
-            world.behaviours.put(new NodeId("shop-" + node), HANGS);
+    void losingMostNodesSuspendsVerdictsOnlyTemporarily(int survivors) {
+        SimulatedWorld world = startedWorld(19, 10);
+        for (int node = survivors + 1; node <= 10; node++) {
+            world.behaviors.put(new NodeId("shop-" + node), HANGS);
         }
         world.advance(Duration.ofSeconds(25));
         assertThat(world.allHealth()).allMatch(health -> health.status() == HealthStatus.UNKNOWN);
@@ -309,56 +310,57 @@ class ObserverSimulationTest {
                 .hasSize(10)
                 .allSatisfy(health -> assertThat(health.status())
                         .isEqualTo(
-                                Integer.parseInt(health.node().value().substring(5)) <= left
+                                Integer.parseInt(health.node().value().substring(5)) <= survivors
                                         ? HealthStatus.HEALTHY
                                         : HealthStatus.UNHEALTHY));
         assertThat(world.allObservers()).allMatch(Observer::votes);
         assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).hasSize(3);
 
-        world.behaviours.clear();
+        world.behaviors.clear();
         world.advance(Duration.ofSeconds(60));
         world.assertAllHealthy();
     }
 
     @Test
-    void allNodesLostForGoodAreJudgedOnceOthersHaveAnsweredForAWhile() {
-        SimulatedWorld world = settled(20, 6);
+    void reportsLossOfAllNodesOnceNewNodeRespondsPersistently() {
+        SimulatedWorld world = startedWorld(20, 6);
         for (int node = 1; node <= 6; node++) {
-            world.behaviours.put(new NodeId("shop-" + node), HANGS);
+            world.behaviors.put(new NodeId("shop-" + node), HANGS);
         }
         world.advance(Duration.ofMinutes(5));
         assertThat(world.allHealth()).allMatch(health -> health.status() == HealthStatus.UNKNOWN);
         world.declareNode("shop", "shop-7");
-        world.follow();
+        world.applyTopology();
         world.advance(Duration.ofSeconds(40));
         assertThat(world.health("shop-7").status()).isEqualTo(HealthStatus.HEALTHY);
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).hasSize(6);
     }
 
     @Test
-    void anObserverCutOffFromMostNodesForLongIsOutvoted() {
-        SimulatedWorld world = settled(21, 6);
+    void outvotesObserverPartitionedFromMostNodes() {
+        SimulatedWorld world = startedWorld(21, 6);
         int before = world.verdicts().size();
-        Member one = world.members.values().iterator().next();
+        Replica one = world.replicas.values().iterator().next();
         for (int node = 2; node <= 6; node++) {
-            world.behaviours.put(
+            world.behaviors.put(
                     new NodeId("shop-" + node),
-                    (asking, now) -> asking.equals(one.settings.id()) ? ProbeOutcome.TIMEOUT : ProbeOutcome.SUCCESS);
+                    (observerId, now) ->
+                            observerId.equals(one.settings.id()) ? ProbeOutcome.TIMEOUT : ProbeOutcome.SUCCESS);
         }
         world.advance(Duration.ofMinutes(5));
         assertThat(world.verdicts()).hasSize(before);
-        world.behaviours.clear();
+        world.behaviors.clear();
         world.advance(Duration.ofMinutes(1));
         assertThat(world.verdicts()).hasSize(before);
-        assertThat(one.work.watch().count(Opinion.UP)).isEqualTo(6);
+        assertThat(one.runtime.tracker().count(Opinion.UP)).isEqualTo(6);
         assertThat(world.allObservers()).allMatch(Observer::votes);
     }
 
     @Test
-    void nodesThatAcceptAndCloseAreReportedHoweverManyTheyAre() {
-        SimulatedWorld world = settled(22, 4);
+    void reportsAnyNumberOfNodesThatAcceptAndClose() {
+        SimulatedWorld world = startedWorld(22, 4);
         for (int node = 2; node <= 4; node++) {
-            world.behaviours.put(new NodeId("shop-" + node), (asking, now) -> ProbeOutcome.UNEXPECTED_ANSWER);
+            world.behaviors.put(new NodeId("shop-" + node), (observerId, now) -> ProbeOutcome.UNEXPECTED_RESPONSE);
         }
         world.advance(BOUND);
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).hasSize(3);
@@ -366,15 +368,15 @@ class ObserverSimulationTest {
     }
 
     @Test
-    void publishesWhatItThenHoldsWhenTheStoreIsBack() {
-        SimulatedWorld world = settled(9, 4);
-        world.store.goAway();
-        world.behaviours.put(new NodeId("shop-1"), REFUSES);
-        world.behaviours.put(new NodeId("shop-2"), REFUSES);
+    void publishesCurrentOpinionsAfterStoreRecovers() {
+        SimulatedWorld world = startedWorld(9, 4);
+        world.store.startOutage();
+        world.behaviors.put(new NodeId("shop-1"), REFUSES);
+        world.behaviors.put(new NodeId("shop-2"), REFUSES);
         world.advance(Duration.ofSeconds(30));
-        world.behaviours.remove(new NodeId("shop-2"));
+        world.behaviors.remove(new NodeId("shop-2"));
         world.advance(Duration.ofSeconds(30));
-        world.store.comeBack();
+        world.store.endOutage();
         world.advance(Duration.ofSeconds(5));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY))
                 .singleElement()
@@ -385,46 +387,46 @@ class ObserverSimulationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void whatHidTheStoreFromObserversMayHaveHiddenNodesToo(long seed) {
-        SimulatedWorld world = settled(seed, 6);
-        List<Member> two = world.members.values().stream().limit(2).toList();
-        two.forEach(member -> member.cuts.add(Cut.STORE));
+    void discardsTimeoutsObservedDuringStorePartition(long seed) {
+        SimulatedWorld world = startedWorld(seed, 6);
+        List<Replica> two = world.replicas.values().stream().limit(2).toList();
+        two.forEach(replica -> replica.partitions.add(Partition.STORE));
         for (int node = 1; node <= 3; node++) {
-            world.behaviours.put(new NodeId("shop-" + node), failsFor(two, ProbeOutcome.TIMEOUT));
+            world.behaviors.put(new NodeId("shop-" + node), failsFor(two, ProbeOutcome.TIMEOUT));
         }
         world.advance(Duration.ofSeconds(60));
         assertThat(two)
-                .extracting(member -> member.work.watch().count(Opinion.DOWN))
+                .extracting(replica -> replica.runtime.tracker().count(Opinion.DOWN))
                 .containsOnly(3L);
 
-        two.forEach(member -> member.cuts.clear());
-        world.behaviours.clear();
+        two.forEach(replica -> replica.partitions.clear());
+        world.behaviors.clear();
         world.advance(Duration.ofSeconds(20));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).isEmpty();
         assertThat(world.allHealth()).hasSize(6).allMatch(health -> health.status() == HealthStatus.HEALTHY);
     }
 
     @Test
-    void nodesThatWereLostTogetherWithTheStoreAreNoSignOfACutWhenItIsBack() {
-        SimulatedWorld world = settled(28, 10);
-        world.store.goAway();
+    void nodesLostDuringStoreOutageDoNotCauseIsolation() {
+        SimulatedWorld world = startedWorld(28, 10);
+        world.store.startOutage();
         for (int node = 1; node <= 6; node++) {
-            world.behaviours.put(new NodeId("shop-" + node), HANGS);
+            world.behaviors.put(new NodeId("shop-" + node), HANGS);
         }
         world.advance(Duration.ofSeconds(60));
-        world.store.comeBack();
+        world.store.endOutage();
         world.advance(Duration.ofSeconds(8));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).hasSize(6);
         assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).isEmpty();
     }
 
     @Test
-    void aNodeThatFellSilentWhileTheStoreWasAwayFallsAnew() {
-        SimulatedWorld world = settled(25, 4);
-        world.store.goAway();
-        world.behaviours.put(new NodeId("shop-1"), HANGS);
+    void reconfirmsNodeThatTimedOutDuringStoreOutage() {
+        SimulatedWorld world = startedWorld(25, 4);
+        world.store.startOutage();
+        world.behaviors.put(new NodeId("shop-1"), HANGS);
         world.advance(Duration.ofSeconds(30));
-        world.store.comeBack();
+        world.store.endOutage();
         world.advance(Duration.ofSeconds(8));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY))
                 .singleElement()
@@ -432,86 +434,87 @@ class ObserverSimulationTest {
     }
 
     @Test
-    void observersThatWereGoneForLongDoNotVoteOnWhatTheySawBefore() {
+    void returningObserversWithdrawStaleOpinions() {
         SimulatedWorld world = new SimulatedWorld(26);
         world.declare("shop", HealthCheck.DEFAULT, 40);
-        List<Member> two = world.observers(5).subList(0, 2);
+        List<Replica> two = world.observers(5).subList(0, 2);
         world.advance(Duration.ofSeconds(10));
         NodeId node = world.allHealth().stream()
                 .map(NodeHealth::node)
                 .filter(id -> two.stream()
-                        .allMatch(member -> member.work.watch().held(id).isPresent()))
+                        .allMatch(replica ->
+                                replica.runtime.tracker().currentOpinion(id).isPresent()))
                 .findFirst()
                 .orElseThrow();
-        world.behaviours.put(node, failsFor(two, ProbeOutcome.REFUSED));
+        world.behaviors.put(node, failsFor(two, ProbeOutcome.REFUSED));
         world.advance(Duration.ofSeconds(10));
         assertThat(world.health(node.value()).status()).isEqualTo(HealthStatus.UNHEALTHY);
 
-        two.forEach(member -> member.work.dispose());
+        two.forEach(replica -> replica.runtime.dispose());
         world.advance(Duration.ofSeconds(20));
         assertThat(world.health(node.value()).status()).isEqualTo(HealthStatus.HEALTHY);
 
-        world.behaviours.clear();
-        two.forEach(Member::restart);
+        world.behaviors.clear();
+        two.forEach(Replica::restart);
         world.advance(Duration.ofSeconds(20));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).hasSize(1);
         assertThat(world.allObservers()).allMatch(Observer::votes);
     }
 
     @Test
-    void anIsolatedObserverThatRestartsVotesAgainOnlyWhenItSeesNodes() {
-        SimulatedWorld world = settled(27, 6);
-        Member one = world.members.values().iterator().next();
-        one.cuts.add(Cut.NODES);
+    void restartedIsolatedObserverRejoinsOnlyWhenNodesAreReachable() {
+        SimulatedWorld world = startedWorld(27, 6);
+        Replica one = world.replicas.values().iterator().next();
+        one.partitions.add(Partition.NODES);
         world.advance(Duration.ofSeconds(10));
         assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).hasSize(1);
         one.restart();
         world.advance(Duration.ofSeconds(10));
         assertThat(world.events(EventType.OBSERVER_REJOINED)).isEmpty();
 
-        one.cuts.clear();
+        one.partitions.clear();
         world.advance(Duration.ofSeconds(10));
         assertThat(world.events(EventType.OBSERVER_REJOINED)).hasSize(1);
         assertThat(world.allObservers()).allMatch(Observer::votes);
     }
 
     @Test
-    void aRestartOfEveryObserverInTurnChangesNoVerdict() {
-        SimulatedWorld world = settled(10, 4);
-        world.behaviours.put(new NodeId("shop-4"), REFUSES);
+    void rollingRestartOfObserversChangesNoVerdict() {
+        SimulatedWorld world = startedWorld(10, 4);
+        world.behaviors.put(new NodeId("shop-4"), REFUSES);
         world.advance(Duration.ofSeconds(10));
         int before = world.verdicts().size();
-        for (Member member : List.copyOf(world.members.values())) {
-            member.restart();
+        for (Replica replica : List.copyOf(world.replicas.values())) {
+            replica.restart();
             world.advance(Duration.ofSeconds(10));
         }
         assertThat(world.verdicts()).hasSize(before);
     }
 
     @Test
-    void aNodeDeletedAndDeclaredAnewIsJudgedAnew() {
-        SimulatedWorld world = settled(11, 2);
-        world.follow();
+    void redeclaredNodeGetsNewVerdict() {
+        SimulatedWorld world = startedWorld(11, 2);
+        world.applyTopology();
         world.delete(new NodeId("shop-1"));
         world.declareNode("shop", "shop-1");
-        world.follow();
+        world.applyTopology();
         world.advance(Duration.ofSeconds(1));
         assertThat(world.health("shop-1").status()).isEqualTo(HealthStatus.HEALTHY);
     }
 
     @Test
-    void anObserverWhoseOpinionWentWithTheNodeWritesItAgainThoughOthersHaveDecidedAnew() {
-        SimulatedWorld world = settled(14, 2);
-        List<Member> others = List.copyOf(world.members.values());
-        Member late = others.getFirst();
+    void republishesOpinionOnRedeclaredNodeAfterOthersHaveDecided() {
+        SimulatedWorld world = startedWorld(14, 2);
+        List<Replica> others = List.copyOf(world.replicas.values());
+        Replica late = others.getFirst();
         world.delete(new NodeId("shop-1"));
         world.declareNode("shop", "shop-1");
-        others.stream().skip(1).forEach(Member::follow);
+        others.stream().skip(1).forEach(Replica::applyTopology);
         world.advance(Duration.ofSeconds(1));
         assertThat(world.health("shop-1").status()).isEqualTo(HealthStatus.HEALTHY);
         assertThat(world.opinionsOn("shop-1")).hasSize(2);
 
-        late.follow();
+        late.applyTopology();
         world.advance(Duration.ofMillis(100));
         assertThat(world.opinionsOn("shop-1"))
                 .hasSize(3)
@@ -519,25 +522,25 @@ class ObserverSimulationTest {
     }
 
     @Test
-    void aNodeSeenGoneAndThenBackIsJudgedAnew() {
-        SimulatedWorld world = settled(15, 2);
+    void nodeRedeclaredAfterObservedDeletionGetsNewVerdict() {
+        SimulatedWorld world = startedWorld(15, 2);
         world.delete(new NodeId("shop-1"));
-        world.follow();
+        world.applyTopology();
         world.declareNode("shop", "shop-1");
-        world.follow();
+        world.applyTopology();
         world.advance(Duration.ofMillis(1_100));
         assertThat(world.health("shop-1").status()).isEqualTo(HealthStatus.HEALTHY);
         assertThat(world.opinionsOn("shop-1")).hasSize(3);
     }
 
     @Test
-    void aNodeThatMovesIsJudgedByChecksAtItsNewAddressAlone() {
-        SimulatedWorld world = settled(16, 2);
-        world.move("shop-1", ELSEWHERE);
-        world.move("shop-2", ELSEWHERE);
-        world.behaviours.put(new NodeId("shop-2"), REFUSES);
+    void usesOnlyChecksAtNewAddressAfterNodeMoves() {
+        SimulatedWorld world = startedWorld(16, 2);
+        world.move("shop-1", NEW_ADDRESS);
+        world.move("shop-2", NEW_ADDRESS);
+        world.behaviors.put(new NodeId("shop-2"), REFUSES);
         Instant moved = world.clock.instant();
-        world.follow();
+        world.applyTopology();
         world.advance(Duration.ofMillis(1_100));
         assertThat(world.health("shop-1").status()).isEqualTo(HealthStatus.HEALTHY);
         assertThat(world.opinionsOn("shop-1"))
@@ -549,41 +552,41 @@ class ObserverSimulationTest {
     }
 
     @Test
-    void anOpinionOnAnAddressThatTheNodeHasLeftDoesNotCountAtTheNewOne() {
-        SimulatedWorld world = settled(17, 2);
-        world.move("shop-1", ELSEWHERE);
-        world.behaviours.put(new NodeId("shop-1"), REFUSES);
+    void ignoresOpinionOnPreviousAddress() {
+        SimulatedWorld world = startedWorld(17, 2);
+        world.move("shop-1", NEW_ADDRESS);
+        world.behaviors.put(new NodeId("shop-1"), REFUSES);
         world.advance(Duration.ofSeconds(40));
-        assertThat(world.members.values())
-                .allSatisfy(member ->
-                        assertThat(member.work.watch().count(Opinion.DOWN)).isEqualTo(1));
+        assertThat(world.replicas.values())
+                .allSatisfy(replica -> assertThat(replica.runtime.tracker().count(Opinion.DOWN))
+                        .isEqualTo(1));
         assertThat(world.opinionsOn("shop-1")).isEmpty();
 
-        world.behaviours.remove(new NodeId("shop-1"));
-        world.follow();
+        world.behaviors.remove(new NodeId("shop-1"));
+        world.applyTopology();
         world.advance(Duration.ofMillis(1_100));
         assertThat(world.health("shop-1").status()).isEqualTo(HealthStatus.HEALTHY);
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).isEmpty();
     }
 
     @Test
-    void anObserverThatRestartsTakesNoOpinionAlongToANewAddress() {
-        SimulatedWorld world = settled(18, 2);
-        world.behaviours.put(new NodeId("shop-1"), REFUSES);
+    void doesNotRestoreOpinionForNewAddress() {
+        SimulatedWorld world = startedWorld(18, 2);
+        world.behaviors.put(new NodeId("shop-1"), REFUSES);
         world.advance(Duration.ofSeconds(5));
-        world.move("shop-1", ELSEWHERE);
-        world.behaviours.remove(new NodeId("shop-1"));
-        world.members.values().forEach(Member::restart);
+        world.move("shop-1", NEW_ADDRESS);
+        world.behaviors.remove(new NodeId("shop-1"));
+        world.replicas.values().forEach(Replica::restart);
         world.advance(Duration.ofMillis(1_100));
         assertThat(world.health("shop-1").status()).isEqualTo(HealthStatus.HEALTHY);
     }
 
     @Test
-    void aNodeDeletedBeforeItsOpinionArrivesIsIgnored() {
-        SimulatedWorld world = settled(12, 2);
+    void ignoresOpinionOnDeletedNode() {
+        SimulatedWorld world = startedWorld(12, 2);
         world.delete(new NodeId("shop-1"));
-        world.behaviours.put(new NodeId("shop-1"), REFUSES);
-        world.behaviours.put(new NodeId("shop-2"), REFUSES);
+        world.behaviors.put(new NodeId("shop-1"), REFUSES);
+        world.behaviors.put(new NodeId("shop-2"), REFUSES);
         world.advance(Duration.ofSeconds(5));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY))
                 .singleElement()
@@ -591,14 +594,14 @@ class ObserverSimulationTest {
     }
 
     @Test
-    void aChangeOfSettingsKeepsWhatIsHeld() {
-        SimulatedWorld world = settled(13, 2);
+    void retainsOpinionsWhenSettingsChange() {
+        SimulatedWorld world = startedWorld(13, 2);
         int before = world.verdicts().size();
         world.declare("shop", check(Duration.ofMillis(200), Duration.ofMillis(100), 2), 2);
         world.advance(Duration.ofSeconds(2));
         assertThat(world.verdicts()).hasSize(before);
         Instant frozen = world.clock.instant();
-        world.behaviours.put(new NodeId("shop-1"), HANGS);
+        world.behaviors.put(new NodeId("shop-1"), HANGS);
         world.advance(Duration.ofSeconds(2));
         assertThat(Duration.between(
                         frozen,
@@ -606,39 +609,41 @@ class ObserverSimulationTest {
                 .isLessThanOrEqualTo(Duration.ofMillis(500));
     }
 
-    /** {@code -Dholdfast.flapping.seeds=10000} for the long run. */
+    /** Use {@code -Dholdfast.flapping.seeds=10000} for a long run. */
     @Test
     @Tag("system")
-    void aCheckThatFailsHalfTheTimeForAMinuteGivesAtMostTwoTransitions() {
+    void checkFailingHalfTheTimeCausesAtMostTwoTransitions() {
         int seeds = Integer.getInteger("holdfast.flapping.seeds", 200);
-        int most = 0;
+        int maxTransitions = 0;
         for (long seed = 0; seed < seeds; seed++) {
-            SimulatedWorld world = settled(seed, 4);
+            SimulatedWorld world = startedWorld(seed, 4);
             int before = world.verdicts().size();
             Random coin = new Random(~seed);
-            world.behaviours.put(
+            world.behaviors.put(
                     new NodeId("shop-3"),
-                    (asking, now) -> coin.nextBoolean()
+                    (observerId, now) -> coin.nextBoolean()
                             ? ProbeOutcome.SUCCESS
-                            : coin.nextBoolean() ? ProbeOutcome.TIMEOUT : ProbeOutcome.UNEXPECTED_ANSWER);
+                            : coin.nextBoolean() ? ProbeOutcome.TIMEOUT : ProbeOutcome.UNEXPECTED_RESPONSE);
             world.advance(Duration.ofMinutes(1));
-            world.behaviours.remove(new NodeId("shop-3"));
+            world.behaviors.remove(new NodeId("shop-3"));
             world.advance(Duration.ofMinutes(1));
             int transitions = world.verdicts().size() - before;
             assertThat(transitions).as("transitions with seed %d", seed).isLessThanOrEqualTo(2);
             world.assertAllHealthy();
-            most = Math.max(most, transitions);
+            maxTransitions = Math.max(maxTransitions, transitions);
         }
-        assertThat(most).as("the simulation reaches the case at all").isEqualTo(2);
+        assertThat(maxTransitions)
+                .as("at least one seed causes both transitions")
+                .isEqualTo(2);
     }
 
-    private static NodeBehaviour failsFor(List<Member> observers, ProbeOutcome failure) {
-        List<ObserverId> blind =
-                observers.stream().map(member -> member.settings.id()).toList();
-        return (asking, now) -> blind.contains(asking) ? failure : ProbeOutcome.SUCCESS;
+    private static NodeBehavior failsFor(List<Replica> observers, ProbeOutcome failure) {
+        List<ObserverId> affected =
+                observers.stream().map(replica -> replica.settings.id()).toList();
+        return (observerId, now) -> affected.contains(observerId) ? failure : ProbeOutcome.SUCCESS;
     }
 
-    private static SimulatedWorld settled(long seed, int nodes) {
+    private static SimulatedWorld startedWorld(long seed, int nodes) {
         SimulatedWorld world = new SimulatedWorld(seed);
         world.declare("shop", HealthCheck.DEFAULT, nodes);
         world.observers(3);
@@ -651,18 +656,18 @@ class ObserverSimulationTest {
     }
 
     private static HealthCheck check(Duration interval, Duration timeout, int fall) {
-        HealthCheck usual = HealthCheck.DEFAULT;
+        HealthCheck defaults = HealthCheck.DEFAULT;
         return new HealthCheck(
-                usual.type(),
-                usual.path(),
-                usual.expectedStatus(),
-                usual.port(),
-                usual.tlsVerify(),
+                defaults.type(),
+                defaults.path(),
+                defaults.expectedStatus(),
+                defaults.port(),
+                defaults.tlsVerify(),
                 interval,
                 Optional.empty(),
                 timeout,
-                usual.rise(),
+                defaults.rise(),
                 fall,
-                usual.jitter());
+                defaults.jitter());
     }
 }

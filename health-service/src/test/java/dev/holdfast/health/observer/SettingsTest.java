@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
 
-/** Pins the names and defaults of what an operator configures. */
+/** Pins the names and defaults of the observer settings. */
 class SettingsTest {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
@@ -20,21 +20,21 @@ class SettingsTest {
                     ConfigurationPropertiesAutoConfiguration.class, ValidationAutoConfiguration.class))
             .withUserConfiguration(Wiring.class);
 
-    @EnableConfigurationProperties({ObserverSettings.class, IsolationDetection.class})
+    @EnableConfigurationProperties({ObserverSettings.class, IsolationProperties.class})
     static class Wiring {}
 
     @Test
-    void onlyTheIdHasNoDefault() {
+    void requiresOnlyId() {
         runner.withPropertyValues("holdfast.health.observer.id=health-1").run(context -> {
             assertThat(context.getBean(ObserverSettings.class))
                     .isEqualTo(new ObserverSettings(new ObserverId("health-1"), "unknown", 1));
-            assertThat(context.getBean(IsolationDetection.class))
-                    .isEqualTo(new IsolationDetection(Duration.ofSeconds(10), 3));
+            assertThat(context.getBean(IsolationProperties.class))
+                    .isEqualTo(new IsolationProperties(Duration.ofSeconds(10), 3));
         });
     }
 
     @Test
-    void everySettingHasItsName() {
+    void bindsEverySetting() {
         runner.withPropertyValues(
                         "holdfast.health.observer.id=health-2",
                         "holdfast.health.observer.location=eu-1/a",
@@ -44,13 +44,13 @@ class SettingsTest {
                 .run(context -> {
                     assertThat(context.getBean(ObserverSettings.class))
                             .isEqualTo(new ObserverSettings(new ObserverId("health-2"), "eu-1/a", 3));
-                    assertThat(context.getBean(IsolationDetection.class))
-                            .isEqualTo(new IsolationDetection(Duration.ofSeconds(20), 5));
+                    assertThat(context.getBean(IsolationProperties.class))
+                            .isEqualTo(new IsolationProperties(Duration.ofSeconds(20), 5));
                 });
     }
 
     @Test
-    void aMissingIdAnEvenNumberOfObserversAndAHostileNameAreRefused() {
+    void rejectsMissingIdEvenObserverCountAndMalformedId() {
         runner.run(context -> assertThat(context).hasFailed());
         runner.withPropertyValues("holdfast.health.observer.id=health-1", "holdfast.health.observer.declared=2")
                 .run(context -> assertThat(context.getStartupFailure())

@@ -15,9 +15,6 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ObserverRegistry;
-import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -30,6 +27,9 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ObserverRegistry;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -47,7 +47,7 @@ import java.util.concurrent.TimeUnit;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-/** Observers, nodes and a store in seeded virtual time: nothing sleeps, and the same seed gives the same run. */
+/** Simulates observers, nodes and a store in virtual time. Nothing sleeps, and a seed always produces the same run. */
 final class SimulatedWorld {
 
     static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -56,38 +56,38 @@ final class SimulatedWorld {
 
     static final ZoneId ZONE = new ZoneId("a");
 
-    /** Chooses how a node answers one check. */
-    interface NodeBehaviour {
+    /** Determines the outcome of one check of a node. */
+    interface NodeBehavior {
 
-        ProbeOutcome answer(ObserverId asking, Duration now);
+        ProbeOutcome respond(ObserverId observer, Duration now);
     }
 
     final VirtualTimeScheduler time = VirtualTimeScheduler.create();
     final InstantSource clock = () -> START.plusNanos(time.now(TimeUnit.NANOSECONDS));
     final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
     final Random random;
-    final Map<ObserverId, Member> members = new HashMap<>();
-    final Map<NodeId, NodeBehaviour> behaviours = new HashMap<>();
+    final Map<ObserverId, Replica> replicas = new HashMap<>();
+    final Map<NodeId, NodeBehavior> behaviors = new HashMap<>();
 
     SimulatedWorld(long seed) {
         this.random = new Random(seed);
     }
 
     /** One replica of the health-service. */
-    final class Member {
+    final class Replica {
 
         final ObserverSettings settings;
-        final Set<Cut> cuts = new HashSet<>();
-        ObserverAtWork work;
+        final Set<Partition> partitions = new HashSet<>();
+        ObserverRuntime runtime;
 
-        Member(ObserverSettings settings) {
+        Replica(ObserverSettings settings) {
             this.settings = settings;
-            this.work = begin();
+            this.runtime = start();
         }
 
-        private ObserverAtWork begin() {
-            Surroundings world = new Surroundings(
-                    new CutStore(store, () -> cuts.contains(Cut.STORE)),
+        private ObserverRuntime start() {
+            ObserverContext context = new ObserverContext(
+                    new PartitionableStore(store, () -> partitions.contains(Partition.STORE)),
                     registry(),
                     this::probe,
                     time,
@@ -97,29 +97,29 @@ final class SimulatedWorld {
                     clock,
                     new Random(random.nextLong()),
                     new SimpleMeterRegistry());
-            ObserverAtWork begun = new ObserverAtWork(
+            ObserverRuntime started = new ObserverRuntime(
                     settings,
                     new IsolationSettings(Duration.ofSeconds(10), 3),
-                    world,
-                    LocalObserver.formerLife(settings, world));
-            begun.start();
-            begun.follow(store.read(ClusterStateReplica::readAll));
-            return begun;
+                    context,
+                    LocalObserver.restoreState(settings, context));
+            started.start();
+            started.applyState(store.read(ClusterStateReplica::readAll));
+            return started;
         }
 
-        void follow() {
-            work.follow(store.read(ClusterStateReplica::readAll));
+        void applyTopology() {
+            runtime.applyState(store.read(ClusterStateReplica::readAll));
         }
 
         void restart() {
-            work.dispose();
-            work = begin();
+            runtime.dispose();
+            runtime = start();
         }
 
         private ObserverRegistry registry() {
             return (id, location, declared) -> {
-                if (cuts.contains(Cut.STORE)) {
-                    throw CutStore.unavailable();
+                if (partitions.contains(Partition.STORE)) {
+                    throw PartitionableStore.unavailable();
                 }
                 return store.heartbeat(id, location, declared);
             };
@@ -128,11 +128,11 @@ final class SimulatedWorld {
         private Mono<ProbeResult> probe(CheckTarget target) {
             return Mono.defer(() -> {
                 Duration now = now();
-                ProbeOutcome outcome = cuts.contains(Cut.NODES)
+                ProbeOutcome outcome = partitions.contains(Partition.NODES)
                         ? ProbeOutcome.TIMEOUT
-                        : behaviours
-                                .getOrDefault(target.node(), (asking, at) -> ProbeOutcome.SUCCESS)
-                                .answer(settings.id(), now);
+                        : behaviors
+                                .getOrDefault(target.node(), (observer, at) -> ProbeOutcome.SUCCESS)
+                                .respond(settings.id(), now);
                 Duration latency = outcome == ProbeOutcome.TIMEOUT
                         ? target.check().timeout()
                         : Duration.ofMillis(1 + random.nextInt(5));
@@ -142,7 +142,7 @@ final class SimulatedWorld {
         }
     }
 
-    enum Cut {
+    enum Partition {
         NODES,
         STORE
     }
@@ -151,14 +151,14 @@ final class SimulatedWorld {
         return Duration.ofNanos(time.now(TimeUnit.NANOSECONDS));
     }
 
-    Member observer(String name, int declared) {
-        Member member = new Member(new ObserverSettings(new ObserverId(name), "zone-" + name, declared));
-        members.put(member.settings.id(), member);
-        return member;
+    Replica observer(String name, int declared) {
+        Replica replica = new Replica(new ObserverSettings(new ObserverId(name), "zone-" + name, declared));
+        replicas.put(replica.settings.id(), replica);
+        return replica;
     }
 
-    List<Member> observers(int count) {
-        List<Member> all = new ArrayList<>();
+    List<Replica> observers(int count) {
+        List<Replica> all = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             all.add(observer("health-" + i, count));
         }
@@ -181,7 +181,7 @@ final class SimulatedWorld {
             }
             return nodes;
         });
-        follow();
+        applyTopology();
     }
 
     void delete(NodeId node) {
@@ -203,7 +203,7 @@ final class SimulatedWorld {
         });
     }
 
-    /** Gives the node another address, as the region-service does. */
+    /** Changes the node's address in the same way as the region-service. */
     void move(String name, Endpoint to) {
         store.change(change -> {
             Node node = change.node(new NodeId(name)).orElseThrow();
@@ -240,12 +240,12 @@ final class SimulatedWorld {
     }
 
     static ClusterSettings settings(HealthCheck check) {
-        return ClusterSettings.DEFAULT.change().check(check).build();
+        return ClusterSettings.DEFAULT.toBuilder().check(check).build();
     }
 
-    /** Tells every observer of the topology as it stands. */
-    void follow() {
-        members.values().forEach(Member::follow);
+    /** Sends the current topology to every observer. */
+    void applyTopology() {
+        replicas.values().forEach(Replica::applyTopology);
     }
 
     void advance(Duration by) {
@@ -264,7 +264,7 @@ final class SimulatedWorld {
         return store.read(view -> view.observers());
     }
 
-    /** The events of these types, oldest first. */
+    /** Returns the events of these types, oldest first. */
     List<JournalEvent> events(EventType... types) {
         JournalFilter filter = new JournalFilter(
                 Set.of(types),

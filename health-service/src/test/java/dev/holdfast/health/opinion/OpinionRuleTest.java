@@ -17,11 +17,11 @@ class OpinionRuleTest {
 
     private static final HealthCheck CHECK = HealthCheck.DEFAULT;
 
-    /** One observer's checks of one node, each as soon as the rule lets it. */
+    /** Simulates one observer's checks of one node, at the intervals that the rule sets. */
     private static final class Checks {
 
         final HealthCheck check;
-        Standing standing = Standing.NEW;
+        NodeCheckState state = NodeCheckState.NEW;
         Duration now = Duration.ZERO;
         int transitions;
 
@@ -33,152 +33,158 @@ class OpinionRuleTest {
             this.check = check;
         }
 
-        Checks see(ProbeOutcome outcome) {
+        Checks recordCheck(ProbeOutcome outcome) {
             Duration started = now;
-            standing = OpinionRule.after(standing, new Sighting(outcome, started, started.plusMillis(3)), check);
-            OpinionRule.due(standing, check).ifPresent(opinion -> {
-                standing = standing.holding(opinion);
+            state = OpinionRule.applySample(state, new CheckSample(outcome, started, started.plusMillis(3)), check);
+            OpinionRule.pendingOpinion(state, check).ifPresent(opinion -> {
+                state = state.withOpinion(opinion);
                 transitions++;
             });
-            now = started.plus(OpinionRule.pause(standing, check));
+            now = started.plus(OpinionRule.nextInterval(state, check));
             return this;
         }
 
-        Checks see(ProbeOutcome outcome, int times) {
+        Checks recordCheck(ProbeOutcome outcome, int times) {
             for (int i = 0; i < times; i++) {
-                see(outcome);
+                recordCheck(outcome);
             }
             return this;
         }
 
-        /** Sees successes until the node is UP, and returns how long that took. */
-        Duration untilUp() {
+        /** Records successes until the node is UP, and returns how long that took. */
+        Duration succeedUntilUp() {
             Duration from = now;
-            while (!standing.holds(Opinion.UP)) {
-                see(ProbeOutcome.SUCCESS);
+            while (!state.hasOpinion(Opinion.UP)) {
+                recordCheck(ProbeOutcome.SUCCESS);
             }
             return now.minus(from);
         }
     }
 
     @Example
-    void theFirstSuccessIsEnoughAtStart() {
-        assertThat(new Checks().see(ProbeOutcome.SUCCESS).standing.opinion()).contains(Opinion.UP);
+    void firstSuccessMarksNewNodeUp() {
+        assertThat(new Checks().recordCheck(ProbeOutcome.SUCCESS).state.opinion())
+                .contains(Opinion.UP);
     }
 
     @Example
-    void aNodeThatNeverAnsweredIsDownAfterFall() {
-        Checks checks = new Checks().see(ProbeOutcome.REFUSED, 2);
-        assertThat(checks.standing.opinion()).isEmpty();
-        assertThat(checks.see(ProbeOutcome.REFUSED).standing.opinion()).contains(Opinion.DOWN);
+    void newNodeIsDownAfterFallFailures() {
+        Checks checks = new Checks().recordCheck(ProbeOutcome.REFUSED, 2);
+        assertThat(checks.state.opinion()).isEmpty();
+        assertThat(checks.recordCheck(ProbeOutcome.REFUSED).state.opinion()).contains(Opinion.DOWN);
     }
 
     @Property
-    void fallFailuresInARowAreAlwaysDown(@ForAll @Size(max = 200) List<Boolean> before) {
+    void fallConsecutiveFailuresAlwaysMarkNodeDown(@ForAll @Size(max = 200) List<Boolean> before) {
         Checks checks = new Checks();
-        before.forEach(success -> checks.see(success ? ProbeOutcome.SUCCESS : ProbeOutcome.TIMEOUT));
+        before.forEach(success -> checks.recordCheck(success ? ProbeOutcome.SUCCESS : ProbeOutcome.TIMEOUT));
         Duration from = checks.now;
-        checks.see(ProbeOutcome.TIMEOUT, CHECK.fall());
-        assertThat(checks.standing.opinion()).contains(Opinion.DOWN);
+        checks.recordCheck(ProbeOutcome.TIMEOUT, CHECK.fall());
+        assertThat(checks.state.opinion()).contains(Opinion.DOWN);
         assertThat(checks.now.minus(from)).isLessThanOrEqualTo(CHECK.interval().multipliedBy(CHECK.fall()));
     }
 
     @Example
-    void fromTheFirstFailureOnChecksComeAtTheFastInterval() {
+    void usesFastIntervalAfterFirstFailure() {
         HealthCheck check = HealthCheck.POSTGRESQL;
-        Checks checks = new Checks(check).see(ProbeOutcome.SUCCESS, 2);
+        Checks checks = new Checks(check).recordCheck(ProbeOutcome.SUCCESS, 2);
         assertThat(checks.now).isEqualTo(check.interval().multipliedBy(2));
 
         Duration from = checks.now;
-        checks.see(ProbeOutcome.TIMEOUT, check.fall());
-        assertThat(checks.standing.opinion()).contains(Opinion.DOWN);
-        assertThat(checks.now.minus(from)).isEqualTo(check.intervalInDoubt().multipliedBy(check.fall()));
-        assertThat(checks.untilUp()).isLessThan(check.interval().multipliedBy(2));
+        checks.recordCheck(ProbeOutcome.TIMEOUT, check.fall());
+        assertThat(checks.state.opinion()).contains(Opinion.DOWN);
+        assertThat(checks.now.minus(from))
+                .isEqualTo(check.effectiveFastInterval().multipliedBy(check.fall()));
+        assertThat(checks.succeedUntilUp()).isLessThan(check.interval().multipliedBy(2));
     }
 
     @Property
-    void anOpinionOnlyChangesWithTheRunThatJustifiesIt(@ForAll @Size(max = 300) List<Boolean> outcomes) {
+    void changesOpinionOnlyAfterRequiredStreak(@ForAll @Size(max = 300) List<Boolean> outcomes) {
         Checks checks = new Checks();
         for (boolean success : outcomes) {
-            Standing before = checks.standing;
-            checks.see(success ? ProbeOutcome.SUCCESS : ProbeOutcome.REFUSED);
-            int run = checks.standing.run().orElseThrow().length();
-            if (before.holds(Opinion.UP) && checks.standing.holds(Opinion.DOWN)) {
-                assertThat(run).isEqualTo(CHECK.fall());
+            NodeCheckState before = checks.state;
+            checks.recordCheck(success ? ProbeOutcome.SUCCESS : ProbeOutcome.REFUSED);
+            int streak = checks.state.streak().orElseThrow().length();
+            if (before.hasOpinion(Opinion.UP) && checks.state.hasOpinion(Opinion.DOWN)) {
+                assertThat(streak).isEqualTo(CHECK.fall());
             }
-            if (before.holds(Opinion.DOWN) && checks.standing.holds(Opinion.UP)) {
-                assertThat(run).isGreaterThanOrEqualTo(OpinionRule.PROOF_CHECKS);
+            if (before.hasOpinion(Opinion.DOWN) && checks.state.hasOpinion(Opinion.UP)) {
+                assertThat(streak).isGreaterThanOrEqualTo(OpinionRule.RECOVERY_CHECKS);
             }
-            assertThat(checks.standing.flapping()).isBetween(0, OpinionRule.MAX_FLAPPING);
+            assertThat(checks.state.flapPenalty()).isBetween(0, OpinionRule.MAX_FLAP_PENALTY);
         }
     }
 
     @Example
-    void aNodeThatIsBackAfterACleanFailureIsUpAfterRiseIntervals() {
-        Checks checks = new Checks().see(ProbeOutcome.SUCCESS, 100).see(ProbeOutcome.REFUSED, 10);
-        assertThat(checks.untilUp()).isBetween(Duration.ofSeconds(2), Duration.ofMillis(3_100));
+    void recoversAfterRiseIntervalsWithoutFlapping() {
+        Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS, 100).recordCheck(ProbeOutcome.REFUSED, 10);
+        assertThat(checks.succeedUntilUp()).isBetween(Duration.ofSeconds(2), Duration.ofMillis(3_100));
     }
 
     @Example
-    void aFailureSoonAfterTheObserverBeganIsNoFlapping() {
-        Checks checks = new Checks().see(ProbeOutcome.SUCCESS, 2).see(ProbeOutcome.REFUSED, 3);
-        assertThat(OpinionRule.timeToProve(checks.standing, CHECK)).isEqualTo(Duration.ofSeconds(2));
+    void failureSoonAfterStartupIsNotFlapping() {
+        Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS, 2).recordCheck(ProbeOutcome.REFUSED, 3);
+        assertThat(OpinionRule.recoveryTime(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(2));
     }
 
     @Example
-    void eachFailureSoonAfterItWasBackDoublesTheTimeToProve() {
-        Checks checks = new Checks().see(ProbeOutcome.SUCCESS, 100);
+    void failureSoonAfterRecoveryDoublesRecoveryTime() {
+        Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS, 100);
         Duration last = Duration.ZERO;
         for (int i = 0; i < 4; i++) {
-            checks.see(ProbeOutcome.REFUSED, 3);
-            Duration now = OpinionRule.timeToProve(checks.standing, CHECK);
+            checks.recordCheck(ProbeOutcome.REFUSED, 3);
+            Duration now = OpinionRule.recoveryTime(checks.state, CHECK);
             assertThat(now).isGreaterThan(last);
             last = now;
-            checks.untilUp();
+            checks.succeedUntilUp();
         }
-        checks.see(ProbeOutcome.SUCCESS, 300).see(ProbeOutcome.REFUSED, 3);
-        assertThat(OpinionRule.timeToProve(checks.standing, CHECK)).isEqualTo(Duration.ofSeconds(2));
+        checks.recordCheck(ProbeOutcome.SUCCESS, 300).recordCheck(ProbeOutcome.REFUSED, 3);
+        assertThat(OpinionRule.recoveryTime(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(2));
     }
 
     @Example
-    void theTimeToProveIsCapped() {
+    void capsRecoveryTime() {
         Checks checks = new Checks();
         for (int i = 0; i < 50; i++) {
-            checks.see(ProbeOutcome.SUCCESS).see(ProbeOutcome.REFUSED);
+            checks.recordCheck(ProbeOutcome.SUCCESS).recordCheck(ProbeOutcome.REFUSED);
         }
-        assertThat(OpinionRule.timeToProve(checks.standing, CHECK)).isEqualTo(Duration.ofSeconds(32));
+        assertThat(OpinionRule.recoveryTime(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(32));
     }
 
     @Example
-    void aNodeProvingItselfIsCheckedMoreOftenAndNoOther() {
-        Checks checks = new Checks().see(ProbeOutcome.SUCCESS);
-        assertThat(OpinionRule.pause(checks.standing, CHECK)).isEqualTo(Duration.ofSeconds(1));
-        checks.see(ProbeOutcome.REFUSED, 3);
-        assertThat(OpinionRule.pause(checks.standing, CHECK)).isEqualTo(Duration.ofSeconds(1));
-        checks.see(ProbeOutcome.SUCCESS);
-        assertThat(OpinionRule.pause(checks.standing, CHECK)).isEqualTo(Duration.ofMillis(125));
+    void checksOnlyRecoveringNodeMoreOften() {
+        Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS);
+        assertThat(OpinionRule.nextInterval(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(1));
+        checks.recordCheck(ProbeOutcome.REFUSED, 3);
+        assertThat(OpinionRule.nextInterval(checks.state, CHECK)).isEqualTo(Duration.ofSeconds(1));
+        checks.recordCheck(ProbeOutcome.SUCCESS);
+        assertThat(OpinionRule.nextInterval(checks.state, CHECK)).isEqualTo(Duration.ofMillis(125));
     }
 
     @Example
-    void aCoinTossRarelyLooksRecovered() {
-        int transitionsInAll = 0;
+    void randomlyFailingNodeRarelyRecovers() {
+        int totalTransitions = 0;
         for (int seed = 0; seed < 10_000; seed++) {
             Random coin = new Random(seed);
-            Checks checks = new Checks().see(ProbeOutcome.SUCCESS, 60);
+            Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS, 60);
             Duration end = checks.now.plusSeconds(60);
             while (checks.now.compareTo(end) < 0) {
-                checks.see(coin.nextBoolean() ? ProbeOutcome.SUCCESS : ProbeOutcome.TIMEOUT);
+                checks.recordCheck(coin.nextBoolean() ? ProbeOutcome.SUCCESS : ProbeOutcome.TIMEOUT);
             }
-            transitionsInAll += checks.transitions - 1;
+            totalTransitions += checks.transitions - 1;
         }
-        assertThat(transitionsInAll).as("one fall a seed, and hardly ever more").isLessThanOrEqualTo(10_010);
+        assertThat(totalTransitions)
+                .as("one DOWN transition per seed, and rarely more")
+                .isLessThanOrEqualTo(10_010);
     }
 
     @Example
-    void oneCertainFailureTakesTheDoubtOutOfARun() {
-        Checks checks = new Checks().see(ProbeOutcome.SUCCESS).see(ProbeOutcome.TIMEOUT);
-        assertThat(checks.standing.isFailingInDoubt()).isTrue();
-        assertThat(checks.see(ProbeOutcome.REFUSED).standing.isFailingInDoubt()).isFalse();
-        assertThat(checks.see(ProbeOutcome.TIMEOUT).standing.isFailingInDoubt()).isFalse();
+    void refusedConnectionRulesOutNetworkFailureForStreak() {
+        Checks checks = new Checks().recordCheck(ProbeOutcome.SUCCESS).recordCheck(ProbeOutcome.TIMEOUT);
+        assertThat(checks.state.isPossiblyUnreachable()).isTrue();
+        assertThat(checks.recordCheck(ProbeOutcome.REFUSED).state.isPossiblyUnreachable())
+                .isFalse();
+        assertThat(checks.recordCheck(ProbeOutcome.TIMEOUT).state.isPossiblyUnreachable())
+                .isFalse();
     }
 }

@@ -3,12 +3,12 @@ package dev.holdfast.health.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.StoreFixtures;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +19,9 @@ class CheckTargetTest {
              "regions": {"far": {"interval": "5s", "timeout": "2s", "port": 9191}}}""", HealthCheck.class);
 
     @Test
-    void aRegionHasWhatIsDeclaredForItAndTheRestFromTheCluster() {
+    void appliesRegionOverridesOnTopOfClusterCheck() {
         CheckTarget far = target("far");
-        assertThat(far.where().port()).isEqualTo(9191);
+        assertThat(far.checkAddress().port()).isEqualTo(9191);
         assertThat(far.check().interval()).isEqualTo(Duration.ofSeconds(5));
         assertThat(far.check().timeout()).isEqualTo(Duration.ofSeconds(2));
         assertThat(far.check().path()).isEqualTo("/health");
@@ -32,7 +32,7 @@ class CheckTargetTest {
     private static CheckTarget target(String region) {
         Cluster cluster = new Cluster(
                 new ClusterId("shop"),
-                ClusterSettings.DEFAULT.change().check(CHECK).build(),
+                ClusterSettings.DEFAULT.toBuilder().check(CHECK).build(),
                 Revision.NONE);
         return CheckTarget.of(cluster, StoreFixtures.node("node-1", "shop", region, "a"));
     }

@@ -43,22 +43,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
 
-/** Checks of real servers on the loopback. */
+/** Checks real servers on the loopback interface. */
 class NettyProberIT {
 
     private static final LoopResources LOOPS = LoopResources.create("test-probes", 1, true);
 
-    /** For servers that never answer. */
-    private static final Duration SHORT = Duration.ofMillis(400);
+    /** Timeout for servers that never respond. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(400);
 
-    /** For servers that do, on a machine that is busy. */
-    private static final Duration LONG = Duration.ofSeconds(20);
+    /** Timeout for servers that respond, allowing for a busy machine. */
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
     private final NettyProber prober =
             new NettyProber(LOOPS, Schedulers.parallel(), System::nanoTime, Clock.systemUTC(), Map::of);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final CountDownLatch done = new CountDownLatch(1);
@@ -77,44 +77,45 @@ class NettyProberIT {
     }
 
     @Test
-    void anExpectedStatusIsASuccess() throws IOException {
-        ProbeResult result = probe(serve(answer(204, "")), http("/health", "200-299"));
+    void expectedStatusIsSuccess() throws IOException {
+        ProbeResult result = probe(serve(respondWith(204, "")), http("/health", "200-299"));
         assertThat(result.outcome()).isEqualTo(ProbeOutcome.SUCCESS);
         assertThat(result.detail()).isEqualTo("204 from GET /health");
         assertThat(result.latency()).isPositive();
     }
 
     @Test
-    void anotherStatusProvesThatThePathWorks() throws IOException {
-        ProbeResult result = probe(serve(answer(503, "no")), http("/", "200"));
-        assertThat(result.outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+    void otherStatusIsUnexpectedResponse() throws IOException {
+        ProbeResult result = probe(serve(respondWith(503, "no")), http("/", "200"));
+        assertThat(result.outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
         assertThat(result.detail()).isEqualTo("503 from GET /");
-        assertThat(probe(serve(answer(503, "yes")), http("/", "503")).outcome()).isEqualTo(ProbeOutcome.SUCCESS);
+        assertThat(probe(serve(respondWith(503, "yes")), http("/", "503")).outcome())
+                .isEqualTo(ProbeOutcome.SUCCESS);
     }
 
     @Test
-    void severalStatusesAndRangesMayBeExpected() throws IOException {
-        int port = serve(answer(302, ""));
+    void acceptsStatusListsAndRanges() throws IOException {
+        int port = serve(respondWith(302, ""));
         for (String expected : List.of("302", "200,301-302", "200-204, 302", "302-303,200")) {
             assertThat(probe(port, http("/", expected)).outcome()).as(expected).isEqualTo(ProbeOutcome.SUCCESS);
         }
-        assertThat(probe(port, http("/", "200-301,303")).outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+        assertThat(probe(port, http("/", "200-301,303")).outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
     }
 
     @Test
-    void aRedirectIsAnAnswerAndNotFollowed() throws IOException {
-        AtomicInteger asked = new AtomicInteger();
+    void doesNotFollowRedirect() throws IOException {
+        AtomicInteger requests = new AtomicInteger();
         int port = serve(exchange -> {
-            asked.incrementAndGet();
+            requests.incrementAndGet();
             exchange.getResponseHeaders().add("Location", "/elsewhere");
-            answer(302, "").handle(exchange);
+            respondWith(302, "").handle(exchange);
         });
-        assertThat(probe(port, http("/", "200")).outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
-        assertThat(asked).hasValue(1);
+        assertThat(probe(port, http("/", "200")).outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
+        assertThat(requests).hasValue(1);
     }
 
     @Test
-    void nothingListeningIsRefused() throws IOException {
+    void closedPortIsRefused() throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
@@ -125,12 +126,12 @@ class NettyProberIT {
     }
 
     @Test
-    void aServerThatAcceptsAndSaysNothingTimesOut() throws IOException {
+    void timesOutWhenServerAcceptsButDoesNotRespond() throws IOException {
         ServerSocket silent = open(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         long before = System.nanoTime();
-        ProbeResult result = probe(silent.getLocalPort(), check(CheckType.HTTP, "/", "200", true, SHORT));
+        ProbeResult result = probe(silent.getLocalPort(), check(CheckType.HTTP, "/", "200", true, SHORT_TIMEOUT));
         assertThat(result.outcome()).isEqualTo(ProbeOutcome.TIMEOUT);
-        assertThat(result.detail()).isEqualTo("no answer within 400 ms");
+        assertThat(result.detail()).isEqualTo("no response within 400 ms");
         assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(10));
         assertThat(probe(silent.getLocalPort(), check(CheckType.TCP, "/", "200", true))
                         .outcome())
@@ -138,19 +139,20 @@ class NettyProberIT {
     }
 
     @Test
-    void aBodyThatNeverEndsTimesOut() throws IOException {
+    void timesOutOnStalledBody() throws IOException {
         int port = serve(exchange -> {
             exchange.sendResponseHeaders(200, 100);
             exchange.getResponseBody().write(1);
             exchange.getResponseBody().flush();
             await(done);
         });
-        assertThat(probe(port, check(CheckType.HTTP, "/", "200", true, SHORT)).outcome())
+        assertThat(probe(port, check(CheckType.HTTP, "/", "200", true, SHORT_TIMEOUT))
+                        .outcome())
                 .isEqualTo(ProbeOutcome.TIMEOUT);
     }
 
     @Test
-    void anEndlessFastBodyIsReadToItsBoundOnly() throws IOException {
+    void readsEndlessBodyOnlyUpToLimit() throws IOException {
         int port = serve(exchange -> {
             exchange.sendResponseHeaders(200, 0);
             try (OutputStream body = exchange.getResponseBody()) {
@@ -165,42 +167,42 @@ class NettyProberIT {
         await(done);
     }
 
-    /** As a TCP proxy does that has nothing behind it. */
+    /** A TCP proxy without a backend behaves like this. */
     @Test
-    void aServerThatAcceptsAndThenClosesProvesThatThePathWorks() throws IOException {
-        int port = speak(socket -> {});
+    void closeAfterAcceptIsUnexpectedResponse() throws IOException {
+        int port = serveRaw(socket -> {});
         for (CheckType type : List.of(CheckType.HTTP, CheckType.HTTPS)) {
             ProbeResult result = probe(port, check(type, "/", "200", false));
-            assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+            assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
         }
     }
 
     @Test
-    void aServerThatAcceptsAndThenResetsProvesThatThePathWorks() throws IOException {
-        int port = speak(socket -> {
+    void resetAfterAcceptIsUnexpectedResponse() throws IOException {
+        int port = serveRaw(socket -> {
             socket.getInputStream().read();
             socket.setSoLinger(true, 0);
         });
         for (CheckType type : List.of(CheckType.HTTP, CheckType.HTTPS)) {
             ProbeResult result = probe(port, check(type, "/", "200", false));
-            assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+            assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
         }
     }
 
     @Test
-    void aServerThatBreaksOffInItsAnswerProvesThatThePathWorks() throws IOException {
-        int port = speak(socket -> {
+    void truncatedBodyIsUnexpectedResponse() throws IOException {
+        int port = serveRaw(socket -> {
             socket.getInputStream().read();
             socket.getOutputStream()
                     .write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf".getBytes(StandardCharsets.US_ASCII));
         });
         ProbeResult result = probe(port, http("/", "200"));
-        assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+        assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
     }
 
-    /** 255.255.255.255 is nobody's address: the system refuses by itself, and no node has said anything. */
+    /** The operating system itself rejects a connection to 255.255.255.255, so no node has responded. */
     @Test
-    void aConnectionThatThisMachineCannotOpenLeavesThePathInDoubt() {
+    void localConnectFailureIsUnreachable() {
         for (CheckType type : List.of(CheckType.HTTP, CheckType.TCP)) {
             CheckTarget target = new CheckTarget(
                     new NodeId("shop-1"),
@@ -213,30 +215,30 @@ class NettyProberIT {
     }
 
     @Test
-    void somethingThatIsNotHttpIsAnUnexpectedAnswer() throws IOException {
-        int port = speak(socket -> {
+    void nonHttpDataIsUnexpectedResponse() throws IOException {
+        int port = serveRaw(socket -> {
             socket.getInputStream().read();
             socket.getOutputStream().write("SSH-2.0-OpenSSH_9.2\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             socket.getOutputStream().flush();
             await(done);
         });
         ProbeResult result = probe(port, http("/", "200"));
-        assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+        assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
     }
 
     @Test
-    void whatIsQuotedOfAnAnswerCanBeStored() throws IOException {
-        int port = speak(socket -> {
-            hear(socket);
-            say(socket, "HTTP/1.1 20\0 OK\r\n\r\n");
+    void sanitizesQuotedResponse() throws IOException {
+        int port = serveRaw(socket -> {
+            readRequest(socket);
+            write(socket, "HTTP/1.1 20\0 OK\r\n\r\n");
         });
         ProbeResult result = probe(port, http("/", "200"));
-        assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+        assertThat(result.outcome()).as(result.detail()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
         assertThat(result.detail()).contains("20").matches(VisibleText::isVisible);
     }
 
     @Test
-    void aHostThatDoesNotResolveIsUnreachable() {
+    void unresolvableHostIsUnreachable() {
         CheckTarget target = new CheckTarget(
                 new NodeId("shop-1"),
                 new ClusterId("shop"),
@@ -246,15 +248,15 @@ class NettyProberIT {
     }
 
     @Test
-    void aSelfSignedCertificateIsTakenOnlyWhereVerificationIsOff() throws Exception {
+    void acceptsSelfSignedCertificateOnlyWithoutVerification() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(TestKeys.selfSigned(folder).getKeyManagers(), null, null);
+        context.init(TestKeys.selfSigned(directory).getKeyManagers(), null, null);
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         server.setHttpsConfigurator(new HttpsConfigurator(context));
-        int port = start(server, answer(200, "ok"));
+        int port = start(server, respondWith(200, "ok"));
 
         ProbeResult verified = probe(port, check(CheckType.HTTPS, "/", "200", true));
-        assertThat(verified.outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+        assertThat(verified.outcome()).isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
         assertThat(verified.detail()).startsWith("TLS failed");
         ProbeResult unverified = probe(port, check(CheckType.HTTPS, "/", "200", false));
         assertThat(unverified.outcome()).as(unverified.detail()).isEqualTo(ProbeOutcome.SUCCESS);
@@ -262,19 +264,19 @@ class NettyProberIT {
 
     @Test
     @Tag("system")
-    void plainHttpOnATlsCheckIsAnUnexpectedAnswer() throws IOException {
-        int port = serve(answer(200, "ok"));
+    void plainHttpOnTlsCheckIsUnexpectedResponse() throws IOException {
+        int port = serve(respondWith(200, "ok"));
         assertThat(probe(port, check(CheckType.HTTPS, "/", "200", false)).outcome())
-                .isEqualTo(ProbeOutcome.UNEXPECTED_ANSWER);
+                .isEqualTo(ProbeOutcome.UNEXPECTED_RESPONSE);
     }
 
     @Test
-    void aNodeThatKeepsConnectionsIsAskedOnTheSameOne() throws IOException {
+    void reusesKeepAliveConnection() throws IOException {
         AtomicInteger connections = new AtomicInteger();
-        int port = speak(socket -> {
+        int port = serveRaw(socket -> {
             connections.incrementAndGet();
-            while (hear(socket)) {
-                say(socket, "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok");
+            while (readRequest(socket)) {
+                write(socket, "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok");
             }
         });
         for (int i = 0; i < 3; i++) {
@@ -283,25 +285,25 @@ class NettyProberIT {
         assertThat(connections).as("for the same check").hasValue(1);
         assertThat(probe(port, http("/other", "200")).outcome()).isEqualTo(ProbeOutcome.SUCCESS);
         assertThat(connections).as("for another check").hasValue(2);
-        assertThat(prober.probeAnew(target(port, http("/other", "200")))
+        assertThat(prober.probeOnNewConnection(target(port, http("/other", "200")))
                         .blockOptional()
                         .orElseThrow()
                         .outcome())
                 .isEqualTo(ProbeOutcome.SUCCESS);
-        assertThat(connections).as("for one that is to be new").hasValue(3);
+        assertThat(connections).as("for a check that requires a new connection").hasValue(3);
     }
 
-    /** Each way in which servers part with a connection that nobody has used for a while. */
+    /** Covers each way in which servers close an idle connection. */
     @ParameterizedTest
     @ValueSource(strings = {"", "HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\n\r\n"})
-    void aNodeThatGivesAKeptConnectionUpIsAskedOnAnother(String farewell) throws IOException {
+    void retriesOnNewConnectionWhenNodeClosesIdleOne(String closingResponse) throws IOException {
         AtomicInteger connections = new AtomicInteger();
-        int port = speak(socket -> {
+        int port = serveRaw(socket -> {
             connections.incrementAndGet();
-            hear(socket);
-            say(socket, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
-            hear(socket);
-            say(socket, farewell);
+            readRequest(socket);
+            write(socket, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+            readRequest(socket);
+            write(socket, closingResponse);
         });
         for (int i = 0; i < 3; i++) {
             ProbeResult result = probe(port, http("/", "200"));
@@ -311,13 +313,13 @@ class NettyProberIT {
     }
 
     @Test
-    void aNodeThatIsGoneSinceTheLastCheckIsRefused() throws IOException {
+    void nodeStoppedSinceLastCheckIsRefused() throws IOException {
         ServerSocket server = open(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         Thread.ofVirtual().start(() -> {
             try (Socket socket = server.accept()) {
-                hear(socket);
-                say(socket, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
-                hear(socket);
+                readRequest(socket);
+                write(socket, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+                readRequest(socket);
                 server.close();
             } catch (IOException closed) {
                 done.countDown();
@@ -328,12 +330,12 @@ class NettyProberIT {
     }
 
     @Test
-    void aNodeThatWantsToCloseGetsItsWay() throws IOException {
+    void honorsConnectionCloseHeader() throws IOException {
         AtomicInteger closed = new AtomicInteger();
-        int port = speak(socket -> {
-            hear(socket);
-            say(socket, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
-            if (!hear(socket)) {
+        int port = serveRaw(socket -> {
+            readRequest(socket);
+            write(socket, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+            if (!readRequest(socket)) {
                 closed.incrementAndGet();
                 done.countDown();
             }
@@ -343,8 +345,8 @@ class NettyProberIT {
         assertThat(closed).hasValue(1);
     }
 
-    /** Reads a request to its end; false when the connection was closed instead. */
-    private static boolean hear(Socket socket) throws IOException {
+    /** Reads a complete request. Returns false if the connection was closed instead. */
+    private static boolean readRequest(Socket socket) throws IOException {
         int line = 0;
         for (int next = socket.getInputStream().read();
                 next >= 0;
@@ -361,8 +363,8 @@ class NettyProberIT {
         return false;
     }
 
-    private static void say(Socket socket, String words) throws IOException {
-        socket.getOutputStream().write(words.getBytes(StandardCharsets.US_ASCII));
+    private static void write(Socket socket, String data) throws IOException {
+        socket.getOutputStream().write(data.getBytes(StandardCharsets.US_ASCII));
     }
 
     private ProbeResult probe(int port, HealthCheck check) {
@@ -378,7 +380,7 @@ class NettyProberIT {
     }
 
     private static HealthCheck check(CheckType type, String path, String expected, boolean verify) {
-        return check(type, path, expected, verify, LONG);
+        return check(type, path, expected, verify, LONG_TIMEOUT);
     }
 
     private static HealthCheck check(CheckType type, String path, String expected, boolean verify, Duration timeout) {
@@ -410,7 +412,7 @@ class NettyProberIT {
         return server.getAddress().getPort();
     }
 
-    private static HttpHandler answer(int status, String body) {
+    private static HttpHandler respondWith(int status, String body) {
         return exchange -> {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
@@ -420,12 +422,12 @@ class NettyProberIT {
         };
     }
 
-    private interface Talk {
-        void with(Socket socket) throws IOException;
+    private interface SocketHandler {
+        void handle(Socket socket) throws IOException;
     }
 
-    /** A server that says what it is told to on every connection and then closes it. */
-    private int speak(Talk talk) throws IOException {
+    /** Starts a server that runs the handler on every connection and then closes it. */
+    private int serveRaw(SocketHandler handler) throws IOException {
         ServerSocket server = open(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         Thread.ofVirtual().start(() -> {
             while (!server.isClosed()) {
@@ -433,7 +435,7 @@ class NettyProberIT {
                     Socket socket = server.accept();
                     Thread.ofVirtual().start(() -> {
                         try (socket) {
-                            talk.with(socket);
+                            handler.handle(socket);
                         } catch (IOException closed) {
                             done.countDown();
                         }

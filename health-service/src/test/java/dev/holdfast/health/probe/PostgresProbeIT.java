@@ -36,16 +36,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
 
-/** Checks of a real PostgreSQL, and of servers that are none. */
+/** Checks a real PostgreSQL server, and servers that are not PostgreSQL. */
 class PostgresProbeIT {
 
     private static final LoopResources LOOPS = LoopResources.create("test-probes", 1, true);
 
-    /** For servers that never answer. */
-    private static final Duration SHORT = Duration.ofMillis(400);
+    /** Timeout for servers that never respond. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(400);
 
-    /** For servers that do, on a machine that is busy. */
-    private static final Duration LONG = Duration.ofSeconds(20);
+    /** Timeout for servers that respond, allowing for a busy machine. */
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
     private static final ScheduledThreadPoolExecutor TIMERS = new ScheduledThreadPoolExecutor(1);
 
@@ -63,8 +63,8 @@ class PostgresProbeIT {
     }
 
     @Test
-    void aServerIsHealthyAsLongAsItsPostmasterTakesConnections(@TempDir Path folder) throws Exception {
-        Path data = folder.resolve("pg");
+    void succeedsWhilePostmasterAcceptsConnections(@TempDir Path directory) throws Exception {
+        Path data = directory.resolve("pg");
         try (PostgresServer server = PostgresServer.create(data)) {
             server.configure("max_connections = 1\nsuperuser_reserved_connections = 0\nreserved_connections = 0");
             server.start();
@@ -72,84 +72,88 @@ class PostgresProbeIT {
             String log = log(data);
 
             for (int i = 0; i < 3; i++) {
-                assertThat(probe(address, CheckType.POSTGRESQL, LONG)).isEqualTo("SUCCESS: PostgreSQL answered");
+                assertThat(probe(address, CheckType.POSTGRESQL, LONG_TIMEOUT))
+                        .isEqualTo("SUCCESS: PostgreSQL responded");
             }
-            assertThat(log(data)).as("checks leave no trace").isEqualTo(log);
+            assertThat(log(data)).as("checks write nothing to the server log").isEqualTo(log);
             PostgresForTests.Database database = server.database("postgres");
             try (Connection last =
                     DriverManager.getConnection(database.url(), database.username(), database.password())) {
                 assertThat(last.isValid(10)).isTrue();
-                assertThat(probe(address, CheckType.POSTGRESQL, LONG))
-                        .as("with its one connection taken")
+                assertThat(probe(address, CheckType.POSTGRESQL, LONG_TIMEOUT))
+                        .as("with its only connection in use")
                         .startsWith("SUCCESS");
 
                 server.signalPostmaster("STOP");
-                assertThat(probe(address, CheckType.POSTGRESQL, SHORT)).isEqualTo("TIMEOUT: no answer within 400 ms");
-                assertThat(probe(address, CheckType.TCP, LONG))
-                        .as("what this check is for")
+                assertThat(probe(address, CheckType.POSTGRESQL, SHORT_TIMEOUT))
+                        .isEqualTo("TIMEOUT: no response within 400 ms");
+                assertThat(probe(address, CheckType.TCP, LONG_TIMEOUT))
+                        .as("a TCP check does not detect the frozen postmaster")
                         .startsWith("SUCCESS");
                 server.signalPostmaster("CONT");
-                assertThat(probe(address, CheckType.POSTGRESQL, LONG)).startsWith("SUCCESS");
+                assertThat(probe(address, CheckType.POSTGRESQL, LONG_TIMEOUT)).startsWith("SUCCESS");
             }
             server.kill();
-            assertThat(probe(address, CheckType.POSTGRESQL, LONG)).isEqualTo("REFUSED: connection refused");
+            assertThat(probe(address, CheckType.POSTGRESQL, LONG_TIMEOUT)).isEqualTo("REFUSED: connection refused");
         }
     }
 
     @Test
-    void aServerIsAskedInSqlForWhatIsDeclared(@TempDir Path folder) throws Exception {
-        try (PostgresServer primary = PostgresServer.create(folder.resolve("pg"))) {
+    void checksDeclaredRoleLagAndQuery(@TempDir Path directory) throws Exception {
+        try (PostgresServer primary = PostgresServer.create(directory.resolve("pg"))) {
             primary.start();
             primary.stop();
-            try (PostgresServer standby = primary.cloneAsStandby(folder.resolve("copy"))) {
+            try (PostgresServer standby = primary.cloneAsStandby(directory.resolve("copy"))) {
                 primary.start();
                 standby.start();
 
-                assertThat(sql(primary, "'role': 'PRIMARY'", LONG)).isEqualTo("SUCCESS: PostgreSQL is a primary");
-                assertThat(sql(primary, "'role': 'STANDBY'", LONG))
-                        .isEqualTo("UNEXPECTED_ANSWER: PostgreSQL is a primary, not a standby");
+                assertThat(sql(primary, "'role': 'PRIMARY'", LONG_TIMEOUT))
+                        .isEqualTo("SUCCESS: PostgreSQL is a primary");
+                assertThat(sql(primary, "'role': 'STANDBY'", LONG_TIMEOUT))
+                        .isEqualTo("UNEXPECTED_RESPONSE: PostgreSQL is a primary, not a standby");
                 await().atMost(Duration.ofSeconds(60))
-                        .untilAsserted(() -> assertThat(sql(standby, "'role': 'STANDBY', 'maximumLag': 16777216", LONG))
+                        .untilAsserted(() -> assertThat(
+                                        sql(standby, "'role': 'STANDBY', 'maximumLag': 16777216", LONG_TIMEOUT))
                                 .matches("SUCCESS: PostgreSQL is a standby, \\d+ bytes behind"));
 
-                assertThat(sql(primary, "'query': 'SELECT 1 + 1', 'expected': '2'", LONG))
+                assertThat(sql(primary, "'query': 'SELECT 1 + 1', 'expected': '2'", LONG_TIMEOUT))
                         .isEqualTo("SUCCESS: PostgreSQL is a primary; its query returned \"2\"");
-                assertThat(sql(primary, "'query': 'SELECT 1 + 1', 'expected': '3'", LONG))
+                assertThat(sql(primary, "'query': 'SELECT 1 + 1', 'expected': '3'", LONG_TIMEOUT))
                         .endsWith("; its query returned \"2\", not \"3\"");
-                assertThat(sql(primary, "'query': 'SELECT 1 WHERE false', 'expected': '1'", LONG))
+                assertThat(sql(primary, "'query': 'SELECT 1 WHERE false', 'expected': '1'", LONG_TIMEOUT))
                         .endsWith("; its query returned nothing, not \"1\"");
-                assertThat(sql(primary, "'query': 'SELECT lo_create(0)'", LONG))
-                        .startsWith("UNEXPECTED_ANSWER")
+                assertThat(sql(primary, "'query': 'SELECT lo_create(0)'", LONG_TIMEOUT))
+                        .startsWith("UNEXPECTED_RESPONSE")
                         .contains("read-only transaction");
-                assertThat(sql(primary, "'query': 'SELECT pg_sleep(600)'", SHORT))
-                        .startsWith("UNEXPECTED_ANSWER");
-                assertThat(sql(primary, "'user': 'nobody'", LONG))
-                        .startsWith("UNEXPECTED_ANSWER: PostgreSQL answered: \"FATAL: role \"nobody\" does not exist");
+                assertThat(sql(primary, "'query': 'SELECT pg_sleep(600)'", SHORT_TIMEOUT))
+                        .startsWith("UNEXPECTED_RESPONSE");
+                assertThat(sql(primary, "'user': 'nobody'", LONG_TIMEOUT))
+                        .startsWith("UNEXPECTED_RESPONSE: SQL check failed: \"FATAL: role \"nobody\" does not exist");
 
                 String sessions = "'query': 'SELECT count(*) FROM pg_stat_activity WHERE application_name = $$%s$$'"
                         .formatted("holdfast-health-check");
                 await().atMost(Duration.ofSeconds(60))
-                        .untilAsserted(() -> assertThat(sql(primary, sessions, LONG))
-                                .as("one session is kept, and none that was given up")
+                        .untilAsserted(() -> assertThat(sql(primary, sessions, LONG_TIMEOUT))
+                                .as("one session is cached, and timed-out sessions are closed")
                                 .endsWith("returned \"1\""));
                 await().untilAsserted(() -> assertThat(TIMERS.getQueue())
-                        .as("what closes that session when no check comes any more")
+                        .as("the idle timer of the cached session")
                         .hasSize(1));
 
                 primary.stop();
-                assertThat(sql(primary, "'role': 'ANY'", LONG)).isEqualTo("REFUSED: connection refused");
+                assertThat(sql(primary, "'role': 'ANY'", LONG_TIMEOUT)).isEqualTo("REFUSED: connection refused");
                 primary.start();
-                assertThat(sql(primary, sessions, LONG))
-                        .as("a restart costs no check")
+                assertThat(sql(primary, sessions, LONG_TIMEOUT))
+                        .as("a server restart does not fail a check")
                         .startsWith("SUCCESS");
             }
         }
     }
 
-    private String sql(PostgresServer server, String members, Duration timeout) {
-        String user = members.contains("'user'") ? "" : "'user': 'postgres', ";
+    private String sql(PostgresServer server, String fields, Duration timeout) {
+        String user = fields.contains("'user'") ? "" : "'user': 'postgres', ";
         String check = "{'type': 'POSTGRESQL', 'timeout': '%dms', 'postgresql': {%s%s}}"
-                .formatted(timeout.toMillis(), user, members);
+                .formatted(timeout.toMillis(), user, fields);
         return probe(
                 Endpoint.parse(server.address()),
                 HoldfastJson.jsonMapper().readValue(check.replace('\'', '"'), HealthCheck.class));
@@ -159,44 +163,46 @@ class PostgresProbeIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "N | SUCCESS: PostgreSQL answered",
-                "G | SUCCESS: PostgreSQL answered",
-                "Efork failed: no memory\0 | UNEXPECTED_ANSWER: PostgreSQL answered with an error: \"fork failed: no memory\"",
-                "E | UNEXPECTED_ANSWER: PostgreSQL answered with an error: \"\"",
-                "HTTP/1.1 400 Bad\u0007 | UNEXPECTED_ANSWER: answered, but not as PostgreSQL does: \"HTTP/1.1 400 Bad\"",
-                "S | UNEXPECTED_ANSWER: answered, but not as PostgreSQL does: \"S\"",
-                "'' | UNEXPECTED_ANSWER: accepted, and then closed the connection without an answer"
+                "N | SUCCESS: PostgreSQL responded",
+                "G | SUCCESS: PostgreSQL responded",
+                "Efork failed: no memory\0 | UNEXPECTED_RESPONSE: PostgreSQL returned an error: \"fork failed: no memory\"",
+                "E | UNEXPECTED_RESPONSE: PostgreSQL returned an error: \"\"",
+                "HTTP/1.1 400 Bad\u0007 | UNEXPECTED_RESPONSE: not a PostgreSQL response: \"HTTP/1.1 400 Bad\"",
+                "S | UNEXPECTED_RESPONSE: not a PostgreSQL response: \"S\"",
+                "'' | UNEXPECTED_RESPONSE: connection accepted and then closed without a response"
             })
-    void whatComesIsToldAndOnlyTheRightByteIsASuccess(String answer, String told) throws IOException {
-        try (ServerSocket server = speak(socket -> {
-            byte[] asked = socket.getInputStream().readNBytes(8);
-            assertThat(asked).containsExactly(0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x30);
-            socket.getOutputStream().write(answer.getBytes(ISO_8859_1));
+    void acceptsOnlyValidHandshakeByteAndQuotesOtherResponses(String response, String expected) throws IOException {
+        try (ServerSocket server = serveRaw(socket -> {
+            byte[] request = socket.getInputStream().readNBytes(8);
+            assertThat(request).containsExactly(0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x30);
+            socket.getOutputStream().write(response.getBytes(ISO_8859_1));
         })) {
-            assertThat(probe(at(server), CheckType.POSTGRESQL, LONG)).isEqualTo(told);
+            assertThat(probe(at(server), CheckType.POSTGRESQL, LONG_TIMEOUT)).isEqualTo(expected);
         }
     }
 
     @Test
-    void aServerThatResetsTheConnectionProvesThatThePathWorks() throws IOException {
-        try (ServerSocket server = speak(socket -> {
+    void connectionResetIsUnexpectedResponse() throws IOException {
+        try (ServerSocket server = serveRaw(socket -> {
             socket.getInputStream().read();
             socket.setSoLinger(true, 0);
         })) {
-            assertThat(probe(at(server), CheckType.POSTGRESQL, LONG))
-                    .startsWith("UNEXPECTED_ANSWER: accepted, and then");
+            assertThat(probe(at(server), CheckType.POSTGRESQL, LONG_TIMEOUT))
+                    .startsWith("UNEXPECTED_RESPONSE: connection accepted and then");
         }
     }
 
     @Test
-    void aServerThatSaysNothingTimesOutAndIsHungUpOn() throws Exception {
-        CountDownLatch hungUp = new CountDownLatch(1);
-        try (ServerSocket server = speak(socket -> {
+    void timesOutAndDisconnectsFromUnresponsiveServer() throws Exception {
+        CountDownLatch disconnected = new CountDownLatch(1);
+        try (ServerSocket server = serveRaw(socket -> {
             socket.getInputStream().readAllBytes();
-            hungUp.countDown();
+            disconnected.countDown();
         })) {
-            assertThat(probe(at(server), CheckType.POSTGRESQL, SHORT)).isEqualTo("TIMEOUT: no answer within 400 ms");
-            assertThat(hungUp.await(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(probe(at(server), CheckType.POSTGRESQL, SHORT_TIMEOUT))
+                    .isEqualTo("TIMEOUT: no response within 400 ms");
+            assertThat(disconnected.await(LONG_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
         }
     }
 
@@ -221,18 +227,18 @@ class PostgresProbeIT {
         return new Endpoint("127.0.0.1", server.getLocalPort());
     }
 
-    private interface Talk {
-        void with(Socket socket) throws IOException;
+    private interface SocketHandler {
+        void handle(Socket socket) throws IOException;
     }
 
-    /** A server that says what it is told to on one connection and then closes it. */
-    private static ServerSocket speak(Talk talk) throws IOException {
+    /** Starts a server that runs the handler on one connection and then closes it. */
+    private static ServerSocket serveRaw(SocketHandler handler) throws IOException {
         ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(() -> {
             try (Socket socket = server.accept()) {
-                talk.with(socket);
+                handler.handle(socket);
             } catch (IOException closed) {
-                // Whatever the prober made of the connection is its own account, which the test compares.
+                // The test asserts on the prober's result, so this error can be ignored.
                 return;
             }
         });

@@ -2,7 +2,7 @@ package dev.holdfast.health.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.health.opinion.Sighting;
+import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.topology.ClusterId;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Mono;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-/** The rhythm of checks, in virtual time. */
+/** Tests the scheduling of checks in virtual time. */
 class ProbeSchedulerTest {
 
     private static final Duration INTERVAL = HealthCheck.DEFAULT.interval();
@@ -38,15 +38,15 @@ class ProbeSchedulerTest {
 
     private final VirtualTimeScheduler time = VirtualTimeScheduler.create();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final List<Sighting> counted = new ArrayList<>();
-    private final List<Endpoint> countedAt = new ArrayList<>();
-    private final Map<NodeId, List<Duration>> startsOf = new HashMap<>();
+    private final List<CheckSample> samples = new ArrayList<>();
+    private final List<Endpoint> sampleAddresses = new ArrayList<>();
+    private final Map<NodeId, List<Duration>> startsByNode = new HashMap<>();
     private HealthCheck check = HealthCheck.DEFAULT;
     private Duration latency = Duration.ofMillis(2);
-    private Duration jump = Duration.ZERO;
+    private Duration clockJump = Duration.ZERO;
     private int inFlight;
-    private int mostInFlight;
-    private int anew;
+    private int maxInFlight;
+    private int newConnectionChecks;
 
     private final ProbeScheduler scheduler = new ProbeScheduler(
             new Prober() {
@@ -56,49 +56,51 @@ class ProbeSchedulerTest {
                 }
 
                 @Override
-                public Mono<ProbeResult> probeAnew(CheckTarget target) {
-                    anew++;
+                public Mono<ProbeResult> probeOnNewConnection(CheckTarget target) {
+                    newConnectionChecks++;
                     return probe(target);
                 }
             },
             new CheckListener() {
                 @Override
-                public void following(Map<NodeId, CheckTarget> targets) {}
+                public void onTargetsChanged(Map<NodeId, CheckTarget> targets) {}
 
                 @Override
-                public Duration checked(CheckTarget target, Sighting sighting, ProbeResult result) {
-                    counted.add(sighting);
-                    countedAt.add(target.address());
+                public Duration onCheckCompleted(CheckTarget target, CheckSample sample, ProbeResult result) {
+                    samples.add(sample);
+                    sampleAddresses.add(target.address());
                     return target.check().interval();
                 }
 
                 @Override
-                public void ticked(Duration now) {}
+                public void onTick(Duration now) {}
             },
             time,
-            () -> time.now(TimeUnit.NANOSECONDS) + jump.toNanos(),
+            () -> time.now(TimeUnit.NANOSECONDS) + clockJump.toNanos(),
             () -> Instant.EPOCH,
             new Random(4),
             new ProbeMetrics(meters));
 
     private ProbeOutcome outcome = ProbeOutcome.SUCCESS;
 
-    private boolean tellsSomething = true;
+    private boolean conclusive = true;
 
     private Mono<ProbeResult> probe(CheckTarget target) {
         return Mono.defer(() -> {
-            startsOf.computeIfAbsent(target.node(), node -> new ArrayList<>()).add(now());
-            mostInFlight = Math.max(mostInFlight, ++inFlight);
+            startsByNode
+                    .computeIfAbsent(target.node(), node -> new ArrayList<>())
+                    .add(now());
+            maxInFlight = Math.max(maxInFlight, ++inFlight);
             return Mono.delay(latency, time)
                     .doOnNext(done -> inFlight--)
-                    .filter(done -> tellsSomething)
-                    .map(done -> new ProbeResult(outcome, Instant.EPOCH, latency, "made up"));
+                    .filter(done -> conclusive)
+                    .map(done -> new ProbeResult(outcome, Instant.EPOCH, latency, "simulated"));
         });
     }
 
     @Test
-    void checksComeAtMostTheJitterEarlyAndNeverLate() {
-        follow(NODE);
+    void startsChecksEarlyByAtMostJitterAndNeverLate() {
+        setTargets(NODE);
         time.advanceTimeBy(Duration.ofMinutes(5));
         List<Duration> starts = starts();
         assertThat(starts).hasSizeGreaterThan(300);
@@ -109,189 +111,191 @@ class ProbeSchedulerTest {
     }
 
     @Test
-    void aCheckThatCanTellNothingDoesntCountAndTheNextComesInItsTurn() {
-        tellsSomething = false;
-        follow(NODE);
+    void discardsInconclusiveCheckAndKeepsSchedule() {
+        conclusive = false;
+        setTargets(NODE);
         time.advanceTimeBy(Duration.ofSeconds(10));
         assertThat(starts()).hasSizeBetween(9, 11);
-        assertThat(counted).isEmpty();
-        tellsSomething = true;
+        assertThat(samples).isEmpty();
+        conclusive = true;
         time.advanceTimeBy(Duration.ofSeconds(2));
-        assertThat(counted).isNotEmpty();
+        assertThat(samples).isNotEmpty();
     }
 
     @Test
-    void firstChecksOfManyNodesAreSpreadOverTheInterval() {
-        follow(nodes(1_000));
+    void spreadsFirstChecksOverInterval() {
+        setTargets(nodes(1_000));
         time.advanceTimeBy(INTERVAL);
-        assertThat(startsOf).hasSize(1_000);
-        Map<Long, Long> perTenth = startsOf.values().stream()
+        assertThat(startsByNode).hasSize(1_000);
+        Map<Long, Long> perTenth = startsByNode.values().stream()
                 .collect(Collectors.groupingBy(starts -> starts.getFirst().toMillis() / 100, Collectors.counting()));
         assertThat(perTenth.values()).allSatisfy(count -> assertThat(count).isBetween(50L, 200L));
     }
 
     @Test
-    void checksThatAreDueAtNearlyTheSameTimeSetOutTogether() {
-        follow(nodes(5_000));
+    void batchesChecksDueAtNearlySameTime() {
+        setTargets(nodes(5_000));
         time.advanceTimeBy(INTERVAL);
-        assertThat(startsOf).hasSize(5_000);
-        assertThat(startsOf.values().stream().map(List::getFirst).distinct()).hasSizeBetween(190, 201);
+        assertThat(startsByNode).hasSize(5_000);
+        assertThat(startsByNode.values().stream().map(List::getFirst).distinct())
+                .hasSizeBetween(190, 201);
     }
 
     private static NodeId[] nodes(int count) {
         return IntStream.range(0, count).mapToObj(i -> new NodeId("shop-" + i)).toArray(NodeId[]::new);
     }
 
-    /** As after a standstill. */
+    /** This happens after a process pause. */
     @Test
-    void checksThatAreAllLateDontSetOutAllAtOnce() {
-        follow(nodes(1_000));
+    void limitsBatchSizeOfOverdueChecks() {
+        setTargets(nodes(1_000));
         time.advanceTimeBy(INTERVAL);
-        startsOf.clear();
-        jump = INTERVAL;
+        startsByNode.clear();
+        clockJump = INTERVAL;
 
         time.advanceTimeBy(INTERVAL.dividedBy(10));
 
-        assertThat(startsOf).hasSize(1_000);
-        assertThat(startsOf.values().stream()
+        assertThat(startsByNode).hasSize(1_000);
+        assertThat(startsByNode.values().stream()
                         .flatMap(List::stream)
                         .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
                         .values())
-                .allSatisfy(together -> assertThat(together).isLessThanOrEqualTo(ProbeScheduler.AT_ONCE));
+                .allSatisfy(batchSize -> assertThat(batchSize).isLessThanOrEqualTo(ProbeScheduler.MAX_BATCH_SIZE));
     }
 
     @Test
-    void aSlowNodeHasOneCheckUnderWayAtATime() {
+    void allowsOneInFlightCheckPerNode() {
         latency = INTERVAL.multipliedBy(3);
         check = withTimeout(latency);
-        follow(NODE);
+        setTargets(NODE);
         time.advanceTimeBy(Duration.ofMinutes(1));
-        assertThat(mostInFlight).isEqualTo(1);
+        assertThat(maxInFlight).isEqualTo(1);
         assertThat(starts()).hasSizeBetween(18, 21);
     }
 
     @Test
-    void aNodeThatIsNoLongerFollowedIsNotChecked() {
-        follow(NODE);
+    void stopsCheckingRemovedTarget() {
+        setTargets(NODE);
         time.advanceTimeBy(Duration.ofSeconds(5));
-        follow();
+        setTargets();
         int before = starts().size();
         time.advanceTimeBy(Duration.ofMinutes(1));
         assertThat(starts()).hasSize(before);
     }
 
     @Test
-    void aCheckUnderWayWhenTheNodeMovesDoesNotCount() {
+    void discardsInFlightCheckWhenAddressChanges() {
         latency = Duration.ofMillis(400);
-        follow(NODE);
+        setTargets(NODE);
         time.advanceTimeBy(INTERVAL);
         while (inFlight == 0) {
             time.advanceTimeBy(Duration.ofMillis(10));
         }
-        AtomicReference<String> answer = new AtomicReference<>("none yet");
+        AtomicReference<String> reply = new AtomicReference<>("none yet");
         scheduler
                 .checkNow(NODE)
                 .map(ProbeResult::detail)
                 .defaultIfEmpty("moved")
-                .subscribe(answer::set);
+                .subscribe(reply::set);
         time.advanceTimeBy(Duration.ofMillis(10));
-        int before = countedAt.size();
-        Endpoint elsewhere = new Endpoint("10.0.0.2", 80);
-        scheduler.follow(Map.of(NODE, new CheckTarget(NODE, new ClusterId("shop"), elsewhere, HealthCheck.DEFAULT)));
+        int before = sampleAddresses.size();
+        Endpoint newAddress = new Endpoint("10.0.0.2", 80);
+        scheduler.setTargets(
+                Map.of(NODE, new CheckTarget(NODE, new ClusterId("shop"), newAddress, HealthCheck.DEFAULT)));
         time.advanceTimeBy(INTERVAL.multipliedBy(3));
-        assertThat(answer).hasValue("moved");
-        assertThat(countedAt.subList(before, countedAt.size()))
+        assertThat(reply).hasValue("moved");
+        assertThat(sampleAddresses.subList(before, sampleAddresses.size()))
                 .hasSizeBetween(2, 4)
-                .containsOnly(elsewhere);
+                .containsOnly(newAddress);
     }
 
     @Test
-    void checksUnderWayAcrossAStandstillOfThisProcessDontCountAndAreMadeAnew() {
+    void discardsAndRepeatsCheckInFlightDuringProcessPause() {
         latency = Duration.ofMillis(400);
-        follow(NODE);
+        setTargets(NODE);
         time.advanceTimeBy(INTERVAL);
         while (inFlight == 0) {
             time.advanceTimeBy(Duration.ofMillis(10));
         }
-        int before = counted.size();
+        int before = samples.size();
         Duration stopped = now();
-        jump = Duration.ofSeconds(30);
+        clockJump = Duration.ofSeconds(30);
         time.advanceTimeBy(Duration.ofSeconds(2));
-        assertThat(counted.size()).isGreaterThan(before);
-        assertThat(counted.subList(before, counted.size()))
-                .allSatisfy(sighting -> assertThat(sighting.startedAt()).isGreaterThan(stopped.plusSeconds(29)));
+        assertThat(samples.size()).isGreaterThan(before);
+        assertThat(samples.subList(before, samples.size()))
+                .allSatisfy(sample -> assertThat(sample.startedAt()).isGreaterThan(stopped.plusSeconds(29)));
         assertThat(meters.get("holdfast.health.probe.discarded").counter().count())
                 .isEqualTo(1);
     }
 
-    /** As on a machine that is so busy that this process runs for a moment only now and then. */
+    /** Simulates a machine so busy that this process runs only intermittently. */
     @Test
-    void silenceAcrossManyShortStandstillsDoesNotCount() {
+    void discardsTimeoutAfterManyShortPauses() {
         latency = Duration.ofMillis(200);
         outcome = ProbeOutcome.TIMEOUT;
-        List<Sighting> before = underWay();
+        List<CheckSample> before = advanceUntilInFlight();
         for (int i = 0; i < 3; i++) {
             time.advanceTimeBy(Duration.ofMillis(60));
-            jump = jump.plusMillis(150);
+            clockJump = clockJump.plusMillis(150);
         }
-        Duration over = now();
+        Duration pausesEndedAt = now();
         time.advanceTimeBy(Duration.ofSeconds(2));
-        assertThat(counted).hasSizeGreaterThan(before.size());
-        assertThat(counted.get(before.size()).startedAt()).isGreaterThanOrEqualTo(over);
+        assertThat(samples).hasSizeGreaterThan(before.size());
+        assertThat(samples.get(before.size()).startedAt()).isGreaterThanOrEqualTo(pausesEndedAt);
         assertThat(discarded()).isEqualTo(1);
     }
 
-    /** Somebody answered, however little this process heard meanwhile. */
+    /** A response is valid evidence, however long this process was paused. */
     @ParameterizedTest
     @EnumSource(
             value = ProbeOutcome.class,
-            names = {"SUCCESS", "REFUSED", "UNEXPECTED_ANSWER"})
-    void anAnswerAcrossManyShortStandstillsCounts(ProbeOutcome answer) {
+            names = {"SUCCESS", "REFUSED", "UNEXPECTED_RESPONSE"})
+    void countsResponseDespiteManyShortPauses(ProbeOutcome reply) {
         latency = Duration.ofMillis(200);
-        outcome = answer;
-        List<Sighting> before = underWay();
-        Duration begun = now();
+        outcome = reply;
+        List<CheckSample> before = advanceUntilInFlight();
+        Duration startedAt = now();
         for (int i = 0; i < 3; i++) {
             time.advanceTimeBy(Duration.ofMillis(60));
-            jump = jump.plusMillis(150);
+            clockJump = clockJump.plusMillis(150);
         }
         time.advanceTimeBy(Duration.ofSeconds(2));
-        assertThat(counted).hasSizeGreaterThan(before.size());
-        assertThat(counted.get(before.size()).startedAt()).isLessThanOrEqualTo(begun);
+        assertThat(samples).hasSizeGreaterThan(before.size());
+        assertThat(samples.get(before.size()).startedAt()).isLessThanOrEqualTo(startedAt);
         assertThat(discarded()).isZero();
     }
 
-    /** As when the threads of the network and the timers get no time, and this one does. */
+    /** Simulates starved network and timer threads while the loop thread still runs. */
     @Test
-    void aTimeoutThatComesFarTooLateDoesNotCount() {
+    void discardsTimeoutThatFiresLate() {
         latency = Duration.ofMillis(800);
         outcome = ProbeOutcome.TIMEOUT;
-        List<Sighting> before = underWay();
-        Duration begun = now();
+        List<CheckSample> before = advanceUntilInFlight();
+        Duration startedAt = now();
         latency = Duration.ofMillis(400);
         time.advanceTimeBy(Duration.ofSeconds(2));
-        assertThat(counted).hasSizeGreaterThan(before.size());
-        assertThat(counted.get(before.size()).startedAt()).isGreaterThan(begun);
+        assertThat(samples).hasSizeGreaterThan(before.size());
+        assertThat(samples.get(before.size()).startedAt()).isGreaterThan(startedAt);
         assertThat(discarded()).isEqualTo(1);
     }
 
     @Test
-    void aStandstillThatWasOverWhenTheCheckBeganCostsNothing() {
-        follow(NODE);
+    void ignoresPauseThatEndedBeforeCheck() {
+        setTargets(NODE);
         time.advanceTimeBy(INTERVAL);
-        jump = Duration.ofSeconds(30);
+        clockJump = Duration.ofSeconds(30);
         time.advanceTimeBy(INTERVAL.multipliedBy(3));
-        assertThat(counted).hasSizeGreaterThan(2);
+        assertThat(samples).hasSizeGreaterThan(2);
         assertThat(discarded()).isZero();
     }
 
-    /** Follows the node until a check of it has just begun, and returns what was counted before. */
-    private List<Sighting> underWay() {
-        follow(NODE);
+    /** Adds the node, advances time until a check has just started, and returns the earlier samples. */
+    private List<CheckSample> advanceUntilInFlight() {
+        setTargets(NODE);
         while (inFlight == 0) {
             time.advanceTimeBy(Duration.ofMillis(1));
         }
-        return List.copyOf(counted);
+        return List.copyOf(samples);
     }
 
     private double discarded() {
@@ -299,88 +303,88 @@ class ProbeSchedulerTest {
     }
 
     private static HealthCheck withTimeout(Duration timeout) {
-        HealthCheck usual = HealthCheck.DEFAULT;
+        HealthCheck defaults = HealthCheck.DEFAULT;
         return new HealthCheck(
-                usual.type(),
-                usual.path(),
-                usual.expectedStatus(),
-                usual.port(),
-                usual.tlsVerify(),
-                usual.interval(),
-                usual.fastInterval(),
+                defaults.type(),
+                defaults.path(),
+                defaults.expectedStatus(),
+                defaults.port(),
+                defaults.tlsVerify(),
+                defaults.interval(),
+                defaults.fastInterval(),
                 timeout,
-                usual.rise(),
-                usual.fall(),
-                usual.jitter());
+                defaults.rise(),
+                defaults.fall(),
+                defaults.jitter());
     }
 
     @Test
-    void aHintChecksAtOnceAndAFloodOfThemDoesNotMore() {
+    void checksImmediatelyOnHintAndRateLimitsHints() {
         latency = Duration.ofMillis(1);
-        follow(NODE);
+        setTargets(NODE);
         time.advanceTimeBy(INTERVAL);
         int before = starts().size();
         for (int i = 0; i < 500; i++) {
-            scheduler.hint(Set.of(NODE, new NodeId("stranger")));
+            scheduler.hint(Set.of(NODE, new NodeId("unknown-node")));
             time.advanceTimeBy(Duration.ofMillis(10));
         }
         assertThat(starts().size() - before).isBetween(5, 13);
     }
 
     @Test
-    void onlyWhatSomebodyAsksForHasToProveThatTheNodeTakesNewConnections() {
-        follow(NODE);
+    void onlyRequestedChecksUseNewConnection() {
+        setTargets(NODE);
         time.advanceTimeBy(INTERVAL.multipliedBy(10));
-        assertThat(anew).isZero();
+        assertThat(newConnectionChecks).isZero();
         scheduler.hint(Set.of(NODE));
         time.advanceTimeBy(Duration.ofMillis(10));
-        assertThat(anew).isEqualTo(1);
+        assertThat(newConnectionChecks).isEqualTo(1);
         scheduler.checkNow(NODE).subscribe();
         time.advanceTimeBy(Duration.ofMillis(10));
-        assertThat(anew).isEqualTo(2);
+        assertThat(newConnectionChecks).isEqualTo(2);
     }
 
     @Test
-    void aCheckOnRequestIsAFreshOneAndCounts() {
+    void onDemandCheckDoesNotReuseInFlightResult() {
         latency = Duration.ofMillis(300);
-        follow(NODE);
+        setTargets(NODE);
         time.advanceTimeBy(INTERVAL);
         while (inFlight == 0) {
             time.advanceTimeBy(Duration.ofMillis(10));
         }
-        AtomicReference<String> answer = new AtomicReference<>("none yet");
+        AtomicReference<String> reply = new AtomicReference<>("none yet");
         int before = starts().size();
-        scheduler.checkNow(NODE).subscribe(result -> answer.set(result.detail()));
+        scheduler.checkNow(NODE).subscribe(result -> reply.set(result.detail()));
         time.advanceTimeBy(Duration.ofMillis(310));
-        assertThat(answer).hasValue("none yet");
+        assertThat(reply).hasValue("none yet");
         time.advanceTimeBy(Duration.ofMillis(310));
-        assertThat(answer).hasValue("made up");
+        assertThat(reply).hasValue("simulated");
         assertThat(starts()).hasSize(before + 1);
 
         scheduler
-                .checkNow(new NodeId("stranger"))
+                .checkNow(new NodeId("unknown-node"))
                 .defaultIfEmpty(new ProbeResult(ProbeOutcome.TIMEOUT, Instant.EPOCH, latency, "unknown"))
-                .subscribe(result -> answer.set(result.detail()));
+                .subscribe(result -> reply.set(result.detail()));
         time.advanceTimeBy(Duration.ofMillis(10));
-        assertThat(answer).hasValue("unknown");
+        assertThat(reply).hasValue("unknown");
     }
 
     private List<Duration> starts() {
-        return startsOf.getOrDefault(NODE, List.of());
+        return startsByNode.getOrDefault(NODE, List.of());
     }
 
     private Duration now() {
-        return Duration.ofNanos(time.now(TimeUnit.NANOSECONDS)).plus(jump);
+        return Duration.ofNanos(time.now(TimeUnit.NANOSECONDS)).plus(clockJump);
     }
 
-    private void follow(NodeId... nodes) {
+    private void setTargets(NodeId... nodes) {
         Map<NodeId, CheckTarget> targets = new HashMap<>();
         for (NodeId node : nodes) {
             targets.put(node, new CheckTarget(node, new ClusterId("shop"), new Endpoint("10.0.0.1", 80), check));
         }
-        if (startsOf.isEmpty()) {
+        if (startsByNode.isEmpty()) {
             scheduler.start();
         }
-        scheduler.follow(targets);
+        scheduler.setTargets(targets);
     }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 
 /**
- * Keys of servers in tests.
+ * Server keys for tests.
  *
- * @param certificate signed by itself, and valid for 90 days
+ * @param certificate self-signed and valid for 90 days
  */
 record TestKeys(KeyManagerFactory keys, X509Certificate certificate) {
 
@@ -20,18 +20,18 @@ record TestKeys(KeyManagerFactory keys, X509Certificate certificate) {
 
     private static final String ALIAS = "mykey";
 
-    /** A key with a certificate that nobody vouches for, and for another name at that. */
-    static KeyManagerFactory selfSigned(Path folder) throws Exception {
-        return make(folder, List.of()).keys();
+    /** Generates a key with an untrusted certificate for an unrelated name. */
+    static KeyManagerFactory selfSigned(Path directory) throws Exception {
+        return generate(directory, List.of()).keys();
     }
 
-    /** A key with a certificate for this host name alone. */
-    static TestKeys of(String name, Path folder) throws Exception {
-        return make(folder, List.of("-ext", "san=dns:" + name));
+    /** Generates a key with a certificate for only this host name. */
+    static TestKeys of(String name, Path directory) throws Exception {
+        return generate(directory, List.of("-ext", "san=dns:" + name));
     }
 
-    private static TestKeys make(Path folder, List<String> more) throws Exception {
-        Path file = folder.resolve("keys.p12");
+    private static TestKeys generate(Path directory, List<String> extraArguments) throws Exception {
+        Path file = directory.resolve("keys.p12");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair",
@@ -49,7 +49,7 @@ record TestKeys(KeyManagerFactory keys, X509Certificate certificate) {
                 file.toString(),
                 "-storepass",
                 PASSWORD));
-        command.addAll(more);
+        command.addAll(extraArguments);
         assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
         KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

@@ -35,16 +35,16 @@ import reactor.netty.resources.LoopResources;
 import reactor.netty.tcp.TcpClient;
 import reactor.netty.tcp.TcpSslContextSpec;
 
-/** A server whose certificate is trusted and is for shop.example.com alone, asked at its address. */
+/** Connects by address to a server whose trusted certificate is valid only for shop.example.com. */
 @Tag("system")
 class TlsClientsIT {
 
     private static final LoopResources LOOPS = LoopResources.create("test-tls", 1, true);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** By which names the server was asked; none: by none. */
-    private final BlockingQueue<List<String>> asked = new LinkedBlockingQueue<>();
+    /** The SNI names of each handshake. The list is empty if the client sent none. */
+    private final BlockingQueue<List<String>> requestedNames = new LinkedBlockingQueue<>();
 
     private SSLServerSocket server;
     private TestKeys keys;
@@ -52,8 +52,8 @@ class TlsClientsIT {
     private TlsClients<TcpClient> clients;
 
     @BeforeEach
-    void serve(@TempDir Path folder) throws Exception {
-        keys = TestKeys.of("shop.example.com", folder);
+    void serve(@TempDir Path directory) throws Exception {
+        keys = TestKeys.of("shop.example.com", directory);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.keys().getKeyManagers(), null, null);
         server = (SSLServerSocket)
@@ -69,13 +69,13 @@ class TlsClientsIT {
         while (!server.isClosed()) {
             try (SSLSocket socket = (SSLSocket) server.accept()) {
                 socket.startHandshake();
-                asked.add(((ExtendedSSLSession) socket.getSession())
+                requestedNames.add(((ExtendedSSLSession) socket.getSession())
                         .getRequestedServerNames().stream()
                                 .map(name -> ((SNIHostName) name).getAsciiName())
                                 .toList());
                 socket.getInputStream().read();
             } catch (IOException _) {
-                // The client didn't take the certificate, or the test is over.
+                // The client rejected the certificate, or the test has finished.
             }
         }
     }
@@ -91,24 +91,24 @@ class TlsClientsIT {
     }
 
     @Test
-    void aNodeIsAskedByTheDeclaredNameAndHasToBeTheOne() throws Exception {
+    void sendsAndVerifiesDeclaredServerName() throws Exception {
         assertThat(accepts("'serverName': 'shop.example.com'")).isTrue();
-        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).containsExactly("shop.example.com");
+        assertThat(requestedNames.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).containsExactly("shop.example.com");
         assertThat(accepts("'serverName': 'other.example.com'")).isFalse();
         assertThat(accepts("'timeout': '1s'")).as("by its address").isFalse();
     }
 
     @Test
-    void theNameIsToldAlsoWhereAnyCertificateWillDo() throws Exception {
+    void sendsServerNameWithoutVerification() throws Exception {
         assertThat(accepts("'tlsVerify': false, 'serverName': 'other.example.com'"))
                 .isTrue();
-        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).containsExactly("other.example.com");
+        assertThat(requestedNames.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).containsExactly("other.example.com");
         assertThat(accepts("'tlsVerify': false")).isTrue();
-        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEmpty();
+        assertThat(requestedNames.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEmpty();
     }
 
     @Test
-    void whatACheckDoesNotSayIsAsGatewaysAskTheNode() throws Exception {
+    void defaultsToGatewayTlsSettings() throws Exception {
         clients = new TlsClients<>(plain::secure, TcpSslContextSpec::forClient);
         String encoded =
                 Base64.getMimeEncoder().encodeToString(keys.certificate().getEncoded());
@@ -116,7 +116,7 @@ class TlsClientsIT {
         Optional<String> name = Optional.of("shop.example.com");
 
         assertThat(accepts("'timeout': '1s'", new NodeTls(name, true, ca))).isTrue();
-        assertThat(asked.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).containsExactly("shop.example.com");
+        assertThat(requestedNames.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).containsExactly("shop.example.com");
         assertThat(accepts("'serverName': 'shop.example.com'", new NodeTls(Optional.empty(), true, ca)))
                 .isTrue();
         assertThat(accepts("'serverName': 'other.example.com'", new NodeTls(name, true, ca)))
@@ -125,24 +125,24 @@ class TlsClientsIT {
                 .as("by its address")
                 .isFalse();
         assertThat(accepts("'timeout': '1s'", new NodeTls(name, true, Optional.empty())))
-                .as("trusted by nobody")
+                .as("untrusted certificate")
                 .isFalse();
     }
 
-    private boolean accepts(String members) {
-        return accepts(members, NodeTls.DEFAULT);
+    private boolean accepts(String fields) {
+        return accepts(fields, NodeTls.DEFAULT);
     }
 
-    private boolean accepts(String members, NodeTls tls) {
+    private boolean accepts(String fields, NodeTls tls) {
         HealthCheck check = HoldfastJson.jsonMapper()
-                .readValue(("{'type': 'TLS', " + members + "}").replace('\'', '"'), HealthCheck.class);
+                .readValue(("{'type': 'TLS', " + fields + "}").replace('\'', '"'), HealthCheck.class);
         Endpoint address = new Endpoint("127.0.0.1", server.getLocalPort());
-        return clients.of(new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), address, check, tls))
+        return clients.forTarget(new CheckTarget(new NodeId("shop-1"), new ClusterId("shop"), address, check, tls))
                 .connect()
                 .doOnNext(Connection::dispose)
                 .map(connection -> true)
                 .onErrorReturn(SSLException.class, false)
-                .blockOptional(PATIENCE)
+                .blockOptional(TIMEOUT)
                 .orElseThrow();
     }
 }

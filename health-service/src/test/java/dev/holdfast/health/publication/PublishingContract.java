@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.health.isolation.IsolationSettings;
-import dev.holdfast.health.opinion.Sighting;
+import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.health.probe.CheckTarget;
-import dev.holdfast.health.watch.FormerLife;
 import dev.holdfast.health.watch.OpinionListener;
-import dev.holdfast.health.watch.Watch;
+import dev.holdfast.health.watch.OpinionTracker;
+import dev.holdfast.health.watch.RestoredState;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -21,8 +21,6 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -35,6 +33,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.ObserverRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -52,7 +52,7 @@ import reactor.core.Disposable;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** Three observers publish at once, in real threads, whatever the store. */
+/** Contract for every store implementation: three observers publish concurrently on real threads. */
 abstract class PublishingContract {
 
     private static final ClusterId CLUSTER = new ClusterId("shop");
@@ -72,40 +72,40 @@ abstract class PublishingContract {
         opened.forEach(Disposable::dispose);
     }
 
-    /** An observer whose checks are made up. */
+    /** An observer with simulated checks. */
     private final class Voter implements OpinionListener {
 
-        final Watch watch;
+        final OpinionTracker tracker;
         final OpinionPublisher publisher;
 
         Voter(String name) {
             ObserverId id = new ObserverId(name);
             registry().heartbeat(id, "here", 3);
-            watch = new Watch(
-                    id, new IsolationSettings(Duration.ofSeconds(10), 3), Clock.systemUTC(), this, FormerLife.NONE);
+            tracker = new OpinionTracker(
+                    id, new IsolationSettings(Duration.ofSeconds(10), 3), Clock.systemUTC(), this, RestoredState.NONE);
             Scheduler worker = Schedulers.newSingle(name, true);
             publisher = new OpinionPublisher(
                     id,
                     store(),
-                    watch,
+                    tracker,
                     worker,
                     Clock.systemUTC(),
                     new PublicationMetrics(new SimpleMeterRegistry()),
-                    FormerLife.NONE);
+                    RestoredState.NONE);
             opened.add(publisher);
             opened.add(worker);
-            watch.following(
+            tracker.onTargetsChanged(
                     nodes().stream().collect(Collectors.toMap(Function.identity(), PublishingContract::target)));
         }
 
-        void see(ProbeOutcome outcome, int times) {
+        void recordChecks(ProbeOutcome outcome, int times) {
             for (int i = 0; i < times; i++) {
                 for (NodeId node : nodes()) {
                     Duration now = Duration.ofSeconds(10 + i);
-                    watch.checked(
+                    tracker.onCheckCompleted(
                             target(node),
-                            new Sighting(outcome, now, now),
-                            new ProbeResult(outcome, Clock.systemUTC().instant(), Duration.ZERO, "made up"));
+                            new CheckSample(outcome, now, now),
+                            new ProbeResult(outcome, Clock.systemUTC().instant(), Duration.ZERO, "simulated"));
                 }
             }
         }
@@ -121,10 +121,10 @@ abstract class PublishingContract {
         }
 
         @Override
-        public void lookAround(Set<NodeId> nodes) {}
+        public void requestUrgentChecks(Set<NodeId> nodes) {}
 
         @Override
-        public void lookAgain(Set<NodeId> nodes) {}
+        public void requestRechecks(Set<NodeId> nodes) {}
 
         private OpinionPublisher publisher() {
             return publisher;
@@ -132,16 +132,16 @@ abstract class PublishingContract {
     }
 
     @Test
-    void eachVerdictIsCommittedOnceHoweverManyPublishAtOnce() throws Exception {
+    void commitsEachVerdictOnceUnderConcurrentPublishing() throws Exception {
         declare();
         List<Voter> voters = List.of(new Voter("health-1"), new Voter("health-2"), new Voter("health-3"));
-        atOnce(voters, voter -> voter.see(ProbeOutcome.SUCCESS, 1));
-        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && settled());
-        atOnce(voters, voter -> {
-            voter.see(ProbeOutcome.REFUSED, 3);
-            voter.publisher.sweepSoon();
+        runConcurrently(voters, voter -> voter.recordChecks(ProbeOutcome.SUCCESS, 1));
+        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && allOpinionsAgree());
+        runConcurrently(voters, voter -> {
+            voter.recordChecks(ProbeOutcome.REFUSED, 3);
+            voter.publisher.requestReconcile();
         });
-        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.UNHEALTHY) && settled());
+        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.UNHEALTHY) && allOpinionsAgree());
 
         assertThat(eventsPerNode(EventType.NODE_BECAME_HEALTHY)).hasSize(NODES).containsOnlyKeys(nodes());
         assertThat(eventsPerNode(EventType.NODE_BECAME_HEALTHY).values()).containsOnly(1L);
@@ -156,45 +156,45 @@ abstract class PublishingContract {
     }
 
     @Test
-    void aNodeDeletedInTheRaceIsLeftOutAndTheOthersAreNot() {
+    void skipsOnlyConcurrentlyDeletedNode() {
         declare();
         Voter one = new Voter("health-1");
         Voter two = new Voter("health-2");
-        NodeId gone = new NodeId("shop-7");
+        NodeId deleted = new NodeId("shop-7");
         store().change(change -> {
             change.record(
-                    JournalEntry.of(EventType.NODE_DELETED, "test", "deleted").about(CLUSTER, gone));
-            change.delete(gone);
-            return gone;
+                    JournalEntry.of(EventType.NODE_DELETED, "test", "deleted").about(CLUSTER, deleted));
+            change.delete(deleted);
+            return deleted;
         });
-        one.see(ProbeOutcome.SUCCESS, 1);
-        two.see(ProbeOutcome.SUCCESS, 1);
+        one.recordChecks(ProbeOutcome.SUCCESS, 1);
+        two.recordChecks(ProbeOutcome.SUCCESS, 1);
         await().atMost(Duration.ofSeconds(60)).until(() -> {
             List<NodeHealth> verdicts = store().read(view -> view.health());
             return verdicts.size() == NODES - 1;
         });
-        assertThat(eventsPerNode(EventType.NODE_BECAME_HEALTHY)).doesNotContainKey(gone);
+        assertThat(eventsPerNode(EventType.NODE_BECAME_HEALTHY)).doesNotContainKey(deleted);
     }
 
     @Test
-    void aNodeThatWasDeletedAndDeclaredAnewGetsBackWhatWasHeldOfIt() throws Exception {
+    void republishesOpinionsOnRedeclaredNode() throws Exception {
         declare();
         List<Voter> voters = List.of(new Voter("health-1"), new Voter("health-2"), new Voter("health-3"));
-        atOnce(voters, voter -> voter.see(ProbeOutcome.SUCCESS, 1));
-        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && settled());
+        runConcurrently(voters, voter -> voter.recordChecks(ProbeOutcome.SUCCESS, 1));
+        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && allOpinionsAgree());
         NodeId node = new NodeId("shop-7");
         store().change(change -> {
             Node known = change.node(node).orElseThrow();
-            change.record(
-                    JournalEntry.of(EventType.NODE_DECLARED, "test", "anew").about(CLUSTER, node));
+            change.record(JournalEntry.of(EventType.NODE_DECLARED, "test", "redeclared")
+                    .about(CLUSTER, node));
             change.delete(node);
             return change.put(newNode(known.region(), known.zone(), node));
         });
-        List<NodeOpinion> left = store().read(view -> view.opinionsOn(node));
-        assertThat(left).isEmpty();
+        List<NodeOpinion> remaining = store().read(view -> view.opinionsOn(node));
+        assertThat(remaining).isEmpty();
 
-        atOnce(voters, voter -> voter.publisher.declaredAnew(Set.of(node)));
-        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && settled());
+        runConcurrently(voters, voter -> voter.publisher.onNodesRedeclared(Set.of(node)));
+        await().atMost(Duration.ofSeconds(60)).until(() -> allAre(HealthStatus.HEALTHY) && allOpinionsAgree());
         assertThat(eventsPerNode(EventType.NODE_BECAME_HEALTHY)).containsEntry(node, 2L);
     }
 
@@ -203,8 +203,8 @@ abstract class PublishingContract {
         return verdicts.size() == NODES && verdicts.stream().allMatch(health -> health.status() == status);
     }
 
-    /** Whether the third observer's opinions have arrived too. */
-    private boolean settled() {
+    /** Returns whether the third observer's opinions have also arrived. */
+    private boolean allOpinionsAgree() {
         List<NodeOpinion> opinions = store().read(view -> view.opinions());
         Set<Opinion> kinds = opinions.stream().map(NodeOpinion::opinion).collect(Collectors.toSet());
         return opinions.size() == 3 * NODES && kinds.size() == 1;
@@ -227,7 +227,7 @@ abstract class PublishingContract {
         return store().read(view -> view.journal(filter, Optional.empty(), 1_000));
     }
 
-    private static void atOnce(List<Voter> voters, java.util.function.Consumer<Voter> action)
+    private static void runConcurrently(List<Voter> voters, java.util.function.Consumer<Voter> action)
             throws InterruptedException {
         List<Thread> threads = voters.stream()
                 .map(voter -> Thread.ofVirtual().start(() -> action.accept(voter)))

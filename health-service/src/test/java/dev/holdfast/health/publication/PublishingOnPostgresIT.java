@@ -3,32 +3,32 @@ package dev.holdfast.health.publication;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
-import dev.holdfast.platform.store.postgres.StoreOnPostgres;
+import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 class PublishingOnPostgresIT extends PublishingContract {
 
-    private StoreOnPostgres opened;
+    private PostgresStoreFixture postgres;
 
     @BeforeEach
     void open() {
-        opened = StoreOnPostgres.open(PostgresForTests.freshDatabase(), "holdfast.store.observer-ttl=10m");
+        postgres = PostgresStoreFixture.open(PostgresForTests.freshDatabase(), "holdfast.store.observer-ttl=10m");
     }
 
     @AfterEach
     void closeStore() {
         close();
-        opened.close();
+        postgres.close();
     }
 
     @Override
     ClusterStateStore store() {
-        return opened.store();
+        return postgres.store();
     }
 
     @Override
     ObserverRegistry registry() {
-        return opened.observers();
+        return postgres.observers();
     }
 }

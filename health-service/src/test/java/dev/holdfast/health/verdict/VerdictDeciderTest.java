@@ -33,7 +33,7 @@ class VerdictDeciderTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** An observer as the store has it, with what it holds of the node. */
+    /** A stored observer and its opinion on the node. */
     record Voter(int number, int declared, boolean live, boolean isolated, Optional<Opinion> opinion) {
 
         ObserverId id() {
@@ -48,7 +48,7 @@ class VerdictDeciderTest {
             return live && !isolated;
         }
 
-        Optional<NodeOpinion> held() {
+        Optional<NodeOpinion> nodeOpinion() {
             return opinion.map(value -> new NodeOpinion(
                     id(), NODE, value, NOW, new ProbeResult(ProbeOutcome.SUCCESS, NOW, Duration.ZERO, "seen")));
         }
@@ -73,20 +73,20 @@ class VerdictDeciderTest {
                 .max()
                 .orElse(1);
         long all = Math.max(live, declared);
-        long ofPanel = Math.min(all, Panel.SIZE) / 2 + 1;
+        long quorum = Math.min(all, ObserverAssignment.SIZE) / 2 + 1;
         boolean majority = voters.stream().filter(Voter::votes).count() > all / 2;
         change.map(NodeHealth::status).ifPresent(status -> {
             assertThat(majority).isEqualTo(status != HealthStatus.UNKNOWN);
             switch (status) {
-                case HEALTHY -> assertThat(votes(voters, Opinion.UP)).isGreaterThanOrEqualTo(ofPanel);
-                case UNHEALTHY -> assertThat(votes(voters, Opinion.DOWN)).isGreaterThanOrEqualTo(ofPanel);
+                case HEALTHY -> assertThat(votes(voters, Opinion.UP)).isGreaterThanOrEqualTo(quorum);
+                case UNHEALTHY -> assertThat(votes(voters, Opinion.DOWN)).isGreaterThanOrEqualTo(quorum);
                 case UNKNOWN -> {}
             }
         });
     }
 
     @Property
-    void opinionsOfTheDeadAndIsolatedDontCount(
+    void ignoresOpinionsOfDeadAndIsolatedObservers(
             @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
         List<Voter> reversed = voters.stream()
                 .map(voter -> voter.votes()
@@ -102,7 +102,7 @@ class VerdictDeciderTest {
     }
 
     @Property
-    void whatWasDecidedIsKeptWhileUnknown(
+    void retainsLastDecisionWhileUnknown(
             @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
         Optional<NodeHealth> change = decide(voters, current).change();
         change.filter(health -> health.status() == HealthStatus.UNKNOWN).ifPresent(health -> {
@@ -113,7 +113,7 @@ class VerdictDeciderTest {
     }
 
     @Property
-    void incarnationsGrowByOneWithEachUnhealthyAndNeverElse(
+    void incrementsIncarnationOnlyOnUnhealthyVerdict(
             @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
         long before = current.map(NodeHealth::incarnation).orElse(0L);
         decide(voters, current)
@@ -123,8 +123,7 @@ class VerdictDeciderTest {
     }
 
     @Property
-    void aDecisionMadeIsNotMadeAgain(
-            @ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
+    void decisionIsIdempotent(@ForAll("voters") List<Voter> voters, @ForAll("verdicts") Optional<NodeHealth> current) {
         Optional<NodeHealth> change = decide(voters, current).change();
         Optional<NodeHealth> after = change.or(() -> current);
         assertThat(decide(voters, after).change()).isEmpty();
@@ -133,19 +132,19 @@ class VerdictDeciderTest {
     }
 
     @Example
-    void twoOfThreeDecideAndOneDoesNot() {
-        List<Voter> split = List.of(voter(1, Opinion.DOWN), voter(2, Opinion.UP), silent(3));
+    void requiresTwoOfThreeVotes() {
+        List<Voter> split = List.of(voter(1, Opinion.DOWN), voter(2, Opinion.UP), voterWithoutOpinion(3));
         assertThat(decide(split, Optional.empty()).change()).isEmpty();
         assertThat(decide(split, Optional.empty()).reason())
-                .isEqualTo("no majority: 1 of 3 observers hold it UP, 1 DOWN; 2 must agree");
-        List<Voter> agreed = List.of(voter(1, Opinion.DOWN), voter(2, Opinion.DOWN), silent(3));
+                .isEqualTo("no majority: 1 of 3 observers report UP, 1 DOWN; quorum is 2");
+        List<Voter> agreed = List.of(voter(1, Opinion.DOWN), voter(2, Opinion.DOWN), voterWithoutOpinion(3));
         assertThat(decide(agreed, Optional.empty()).change())
                 .map(NodeHealth::status)
                 .contains(HealthStatus.UNHEALTHY);
     }
 
     @Example
-    void twoOfThreeLostLeaveTheThirdWithoutAQuorum() {
+    void hasNoQuorumWhenTwoOfThreeObserversAreLost() {
         List<Voter> alone = List.of(
                 voter(1, Opinion.DOWN),
                 new Voter(2, 3, false, false, Optional.of(Opinion.DOWN)),
@@ -155,7 +154,8 @@ class VerdictDeciderTest {
         NodeHealth after = decide(alone, Optional.of(healthy)).change().orElseThrow();
         assertThat(after.status()).isEqualTo(HealthStatus.UNKNOWN);
         assertThat(after.routable()).isTrue();
-        assertThat(after.reason()).isEqualTo("1 of 3 observers can vote, 2 are needed; the last decision is kept");
+        assertThat(after.reason())
+                .isEqualTo("1 of 3 observers can vote, but quorum is 2; the last decision is retained");
     }
 
     @Example
@@ -169,27 +169,27 @@ class VerdictDeciderTest {
                 .contains(HealthStatus.HEALTHY);
     }
 
-    /** Each letter is an observer: u holds the node UP, b UP and degraded, d DOWN. */
+    /** Each letter is one observer's opinion: u is UP, b is UP and degraded, and d is DOWN. */
     @Example
-    void aMajorityMakesAHealthyNodeDegradedAndGoodAgain() {
-        NodeHealth good = judged("uuu", Optional.empty());
+    void majoritySetsAndClearsDegradedFlag() {
+        NodeHealth good = verdictFor("uuu", Optional.empty());
         assertThat(good.degraded()).isFalse();
-        assertThat(judged("ubu", Optional.of(good))).isSameAs(good);
-        NodeHealth degraded = judged("bub", Optional.of(good));
+        assertThat(verdictFor("ubu", Optional.of(good))).isSameAs(good);
+        NodeHealth degraded = verdictFor("bub", Optional.of(good));
         assertThat(degraded.degraded()).isTrue();
         assertThat(degraded.routable()).isTrue();
         assertThat(degraded.incarnation()).isEqualTo(good.incarnation());
-        assertThat(degraded.reason()).isEqualTo("3 of 3 observers hold it UP (2 degraded), 0 DOWN; 2 must agree");
-        assertThat(judged("bud", Optional.of(degraded)))
+        assertThat(degraded.reason()).isEqualTo("3 of 3 observers report UP (2 degraded), 0 DOWN; quorum is 2");
+        assertThat(verdictFor("bud", Optional.of(degraded)))
                 .as("no majority for either")
                 .isSameAs(degraded);
-        assertThat(judged("buu", Optional.of(degraded)).degraded()).isFalse();
-        NodeHealth down = judged("bdd", Optional.of(degraded));
+        assertThat(verdictFor("buu", Optional.of(degraded)).degraded()).isFalse();
+        NodeHealth down = verdictFor("bdd", Optional.of(degraded));
         assertThat(down.degraded()).isFalse();
-        assertThat(judged("bud", Optional.of(down)).degraded()).isFalse();
+        assertThat(verdictFor("bud", Optional.of(down)).degraded()).isFalse();
     }
 
-    private static NodeHealth judged(String votes, Optional<NodeHealth> current) {
+    private static NodeHealth verdictFor(String votes, Optional<NodeHealth> current) {
         List<Observer> observers = new ArrayList<>();
         List<NodeOpinion> opinions = new ArrayList<>();
         for (int i = 0; i < votes.length(); i++) {
@@ -249,7 +249,7 @@ class VerdictDeciderTest {
                 NODE,
                 NOW,
                 voters.stream().map(Voter::observer).toList(),
-                voters.stream().flatMap(voter -> voter.held().stream()).toList(),
+                voters.stream().flatMap(voter -> voter.nodeOpinion().stream()).toList(),
                 current));
     }
 
@@ -268,7 +268,7 @@ class VerdictDeciderTest {
         return new Voter(number, 3, true, false, Optional.of(opinion));
     }
 
-    private static Voter silent(int number) {
+    private static Voter voterWithoutOpinion(int number) {
         return new Voter(number, 3, true, false, Optional.empty());
     }
 }

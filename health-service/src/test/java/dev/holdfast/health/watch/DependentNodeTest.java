@@ -2,9 +2,9 @@ package dev.holdfast.health.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.health.dependency.Dependence;
+import dev.holdfast.health.dependency.DependencyStatus;
 import dev.holdfast.health.isolation.IsolationSettings;
-import dev.holdfast.health.opinion.Sighting;
+import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.health.probe.CheckTarget;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
@@ -28,7 +28,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What one observer holds of a node whose cluster depends on another, whatever happens to both. */
+/** Property tests for one observer's opinion on a node whose cluster has a dependency. */
 class DependentNodeTest {
 
     private static final ClusterId SHOP = new ClusterId("shop");
@@ -40,95 +40,96 @@ class DependentNodeTest {
     private static final CheckTarget TARGET =
             new CheckTarget(NODE, SHOP, new Endpoint("10.0.0.1", 80), HealthCheck.DEFAULT);
 
-    private static final Duration NOTICE = Duration.ofSeconds(5);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
-    /** One check, a second after the one before. */
-    record Check(ProbeOutcome outcome, boolean ordersAreLost) {
+    /** One check, a second after the previous one. */
+    record Check(ProbeOutcome outcome, boolean dependencyDown) {
 
-        boolean speaksAgainstTheNode() {
-            return outcome == ProbeOutcome.REFUSED || (!outcome.isSuccess() && !ordersAreLost);
+        boolean countsAsFailure() {
+            return outcome == ProbeOutcome.REFUSED || (!outcome.isSuccess() && !dependencyDown);
         }
     }
 
-    /** One observer, and what becomes of its opinion. */
-    private static final class Observed {
+    /** An observer that tracks one node. */
+    private static final class TestObserver {
 
-        private final Watch watch = new Watch(
+        private final OpinionTracker tracker = new OpinionTracker(
                 new ObserverId("health-1"),
                 new IsolationSettings(Duration.ofSeconds(10), 3),
                 () -> Instant.EPOCH,
-                new Unheard(),
-                FormerLife.NONE);
+                new NoOpListener(),
+                RestoredState.NONE);
 
         private long second;
 
-        Observed() {
-            watch.following(Map.of(NODE, TARGET));
+        TestObserver() {
+            tracker.onTargetsChanged(Map.of(NODE, TARGET));
         }
 
-        Optional<Opinion> see(Check check) {
-            Optional<ClusterId> lost = check.ordersAreLost() ? Optional.of(ORDERS) : Optional.empty();
-            watch.depending(Map.of(SHOP, new Dependence(lost, NOTICE)));
+        Optional<Opinion> recordCheck(Check check) {
+            Optional<ClusterId> unavailable = check.dependencyDown() ? Optional.of(ORDERS) : Optional.empty();
+            tracker.setDependencies(Map.of(SHOP, new DependencyStatus(unavailable, GRACE_PERIOD)));
             Duration now = Duration.ofSeconds(++second);
-            ProbeResult result = new ProbeResult(check.outcome(), Instant.EPOCH, Duration.ZERO, "made up");
-            watch.checked(TARGET, new Sighting(check.outcome(), now, now), result);
-            return watch.held(NODE).map(held -> held.opinion().opinion());
+            ProbeResult result = new ProbeResult(check.outcome(), Instant.EPOCH, Duration.ZERO, "simulated");
+            tracker.onCheckCompleted(TARGET, new CheckSample(check.outcome(), now, now), result);
+            return tracker.currentOpinion(NODE).map(opinion -> opinion.opinion().opinion());
         }
     }
 
     @Property(tries = 500)
-    void onlyFailuresOfItsOwnTurnANodeDown(@ForAll("stories") List<Check> story) {
-        Observed node = new Observed();
+    void marksNodeDownOnlyForItsOwnFailures(@ForAll("checkSequences") List<Check> checks) {
+        TestObserver node = new TestObserver();
         Optional<Opinion> before = Optional.empty();
-        for (int i = 0; i < story.size(); i++) {
-            Optional<Opinion> after = node.see(story.get(i));
+        for (int i = 0; i < checks.size(); i++) {
+            Optional<Opinion> after = node.recordCheck(checks.get(i));
             if (!after.equals(before) && after.equals(Optional.of(Opinion.DOWN))) {
                 int fall = HealthCheck.DEFAULT.fall();
                 assertThat(i).isGreaterThanOrEqualTo(fall - 1);
-                assertThat(story.subList(i - fall + 1, i + 1)).allMatch(Check::speaksAgainstTheNode);
+                assertThat(checks.subList(i - fall + 1, i + 1)).allMatch(Check::countsAsFailure);
             }
             before = after;
         }
     }
 
     @Property(tries = 200)
-    void aNodeThatAnswersComesBackWhateverItDependsOn(@ForAll("stories") List<Check> story, @ForAll boolean lost) {
-        Observed node = new Observed();
-        story.forEach(node::see);
-        Optional<Opinion> held = Optional.empty();
+    void respondingNodeRecoversRegardlessOfDependency(
+            @ForAll("checkSequences") List<Check> checks, @ForAll boolean lost) {
+        TestObserver node = new TestObserver();
+        checks.forEach(node::recordCheck);
+        Optional<Opinion> opinion = Optional.empty();
         for (int i = 0; i < 40; i++) {
-            held = node.see(new Check(ProbeOutcome.SUCCESS, lost));
+            opinion = node.recordCheck(new Check(ProbeOutcome.SUCCESS, lost));
         }
-        assertThat(held).contains(Opinion.UP);
+        assertThat(opinion).contains(Opinion.UP);
     }
 
     @Property(tries = 200)
-    void aNodeThatGoesOnFailingTurnsDownOnceNothingExcusesIt(@ForAll("stories") List<Check> story) {
-        Observed node = new Observed();
-        story.forEach(node::see);
-        Optional<Opinion> held = Optional.empty();
-        for (int i = 0; i <= HealthCheck.DEFAULT.fall() + NOTICE.toSeconds(); i++) {
-            held = node.see(new Check(ProbeOutcome.UNEXPECTED_ANSWER, false));
+    void marksFailingNodeDownAfterDependencyRecovers(@ForAll("checkSequences") List<Check> checks) {
+        TestObserver node = new TestObserver();
+        checks.forEach(node::recordCheck);
+        Optional<Opinion> opinion = Optional.empty();
+        for (int i = 0; i <= HealthCheck.DEFAULT.fall() + GRACE_PERIOD.toSeconds(); i++) {
+            opinion = node.recordCheck(new Check(ProbeOutcome.UNEXPECTED_RESPONSE, false));
         }
-        assertThat(held).contains(Opinion.DOWN);
+        assertThat(opinion).contains(Opinion.DOWN);
     }
 
     @Provide
-    Arbitrary<List<Check>> stories() {
+    Arbitrary<List<Check>> checkSequences() {
         Arbitrary<ProbeOutcome> outcomes = Arbitraries.of(
-                ProbeOutcome.SUCCESS, ProbeOutcome.UNEXPECTED_ANSWER, ProbeOutcome.TIMEOUT, ProbeOutcome.REFUSED);
-        // Both last for a while, as they do in the world.
-        Arbitrary<List<Check>> spells = Combinators.combine(
+                ProbeOutcome.SUCCESS, ProbeOutcome.UNEXPECTED_RESPONSE, ProbeOutcome.TIMEOUT, ProbeOutcome.REFUSED);
+        // Outcomes and dependency outages last for several checks, as they do in production.
+        Arbitrary<List<Check>> streaks = Combinators.combine(
                         outcomes,
                         Arbitraries.of(true, false),
                         Arbitraries.integers().between(1, 12))
                 .as((outcome, lost, length) -> Collections.nCopies(length, new Check(outcome, lost)));
-        return spells.list()
+        return streaks.list()
                 .ofMaxSize(12)
                 .map(parts -> parts.stream().flatMap(List::stream).toList());
     }
 
-    private static final class Unheard implements OpinionListener {
+    private static final class NoOpListener implements OpinionListener {
 
         @Override
         public void opinionChanged(NodeId node) {}
@@ -137,9 +138,9 @@ class DependentNodeTest {
         public void isolationChanged() {}
 
         @Override
-        public void lookAround(Set<NodeId> nodes) {}
+        public void requestUrgentChecks(Set<NodeId> nodes) {}
 
         @Override
-        public void lookAgain(Set<NodeId> nodes) {}
+        public void requestRechecks(Set<NodeId> nodes) {}
     }
 }

@@ -1,6 +1,8 @@
 package dev.holdfast.agent.artifact;
 
-/** An artifact can't be had. The message says which and why, for people; it may be there at the next attempt. */
+/**
+ * Thrown when an artifact cannot be fetched. The message tells an operator which artifact and why. A retry may succeed.
+ */
 public final class ArtifactException extends Exception {
 
     private static final long serialVersionUID = 1L;

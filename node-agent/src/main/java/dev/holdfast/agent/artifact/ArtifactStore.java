@@ -20,73 +20,86 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A folder of artifacts, each named by its digest. A file that has its name is whole; instances share it. */
+/**
+ * Caches artifacts in a directory, named by digest. A file with its final name is complete. Instances share the files.
+ */
 public final class ArtifactStore {
 
-    private static final String DRAFT = ".draft";
+    private static final String TEMP_SUFFIX = ".draft";
 
-    /** Whoever an instance runs as has to read its artifact, and may execute it. */
-    private static final String FOR_ALL = "rwxr-xr-x";
+    /** The user that an instance runs as must be able to read and execute its artifact. */
+    private static final String WORLD_EXECUTABLE = "rwxr-xr-x";
 
-    private final Path folder;
-    private final Download download;
+    private final Path directory;
+    private final HttpDownloader downloader;
 
-    /** By digest, so that no file is downloaded twice at the same time. */
+    /** One lock per digest, so that an artifact is never downloaded twice concurrently. */
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
-    /** @param folder nobody else uses it: drafts that are there were left by an agent that was killed, and are deleted */
-    public ArtifactStore(Path folder, Download download) throws IOException {
-        this.folder = folder;
-        this.download = download;
-        Files.createDirectories(folder);
+    /**
+     * Opens the store and deletes the temporary files that a killed agent left behind.
+     *
+     * @param directory used only by this store
+     */
+    public ArtifactStore(Path directory, HttpDownloader downloader) throws IOException {
+        this.directory = directory;
+        this.downloader = downloader;
+        Files.createDirectories(directory);
         for (Path file : files()) {
-            if (name(file).endsWith(DRAFT)) {
+            if (name(file).endsWith(TEMP_SUFFIX)) {
                 Files.delete(file);
             }
         }
     }
 
-    /** The artifact's file; empty when it isn't there. */
+    /** Returns the artifact's file, or empty if it is not cached. */
     public Optional<Path> find(Artifact artifact) {
-        return Optional.of(folder.resolve(artifact.sha256())).filter(Files::exists);
+        return Optional.of(directory.resolve(artifact.sha256())).filter(Files::exists);
     }
 
-    /** Returns the artifact's file once it is there. An interrupt ends the download, and leaves nothing of it. */
+    /**
+     * Returns the artifact's file, and downloads it first if necessary. An interrupt cancels the download and deletes
+     * the partial file.
+     */
     public Path fetch(Artifact artifact) throws ArtifactException, InterruptedException {
         ReentrantLock lock = locks.computeIfAbsent(artifact.sha256(), _ -> new ReentrantLock());
         lock.lockInterruptibly();
         try {
             Optional<Path> found = find(artifact);
-            return found.isPresent() ? found.get() : add(artifact);
+            return found.isPresent() ? found.get() : downloadAndVerify(artifact);
         } catch (IOException e) {
-            throw new ArtifactException("the artifact can't be kept in " + folder + ": " + e.getMessage(), e);
+            throw new ArtifactException("cannot store the artifact in " + directory + ": " + e.getMessage(), e);
         } finally {
             lock.unlock();
         }
     }
 
-    private Path add(Artifact artifact) throws ArtifactException, IOException, InterruptedException {
-        Path file = folder.resolve(artifact.sha256());
-        Path draft = Files.createTempFile(folder, "", DRAFT);
+    private Path downloadAndVerify(Artifact artifact) throws ArtifactException, IOException, InterruptedException {
+        Path file = directory.resolve(artifact.sha256());
+        Path tempFile = Files.createTempFile(directory, "", TEMP_SUFFIX);
         try {
-            download.to(draft, artifact.url());
-            String digest = sha256(draft);
+            downloader.download(tempFile, artifact.url());
+            String digest = sha256(tempFile);
             if (!digest.equals(artifact.sha256())) {
-                throw new ArtifactException("what " + Download.source(artifact.url()) + " answers has the SHA-256 "
-                        + digest + ", and not " + artifact.sha256());
+                throw new ArtifactException("checksum mismatch: " + HttpDownloader.redactedUrl(artifact.url())
+                        + " has SHA-256 " + digest + ", expected " + artifact.sha256());
             }
-            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(FOR_ALL));
-            DurableFile.publish(draft, file);
+            Files.setPosixFilePermissions(tempFile, PosixFilePermissions.fromString(WORLD_EXECUTABLE));
+            DurableFile.publish(tempFile, file);
             return file;
         } finally {
-            Files.deleteIfExists(draft);
+            Files.deleteIfExists(tempFile);
         }
     }
 
-    /** @param isNeeded asked for the digest of each artifact, just before it is deleted */
+    /**
+     * Deletes unused artifacts.
+     *
+     * @param isNeeded called with the digest of each artifact immediately before it would be deleted
+     */
     public void deleteUnless(Predicate<String> isNeeded) throws IOException {
         for (Path file : files()) {
-            if (!name(file).endsWith(DRAFT) && !isNeeded.test(name(file))) {
+            if (!name(file).endsWith(TEMP_SUFFIX) && !isNeeded.test(name(file))) {
                 Files.delete(file);
             }
         }
@@ -94,7 +107,7 @@ public final class ArtifactStore {
     }
 
     private List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }
@@ -111,7 +124,7 @@ public final class ArtifactStore {
             }
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The files that versions of applications are: downloaded once, whole, and kept while an instance needs them. */
+/** Downloads and verifies the artifacts of application releases, and caches them while an instance needs them. */
 @NullMarked
 package dev.holdfast.agent.artifact;
 

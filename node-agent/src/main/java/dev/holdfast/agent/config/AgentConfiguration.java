@@ -1,25 +1,25 @@
 package dev.holdfast.agent.config;
 
-import dev.holdfast.agent.isolation.ControlContact;
+import dev.holdfast.agent.command.AgentRecordFile;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.command.CommandFailures;
+import dev.holdfast.agent.command.PostgresCommandHandler;
+import dev.holdfast.agent.isolation.ControlPlaneContact;
 import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.order.CommandFailures;
-import dev.holdfast.agent.order.OrderDesk;
-import dev.holdfast.agent.order.PostgresWork;
-import dev.holdfast.agent.order.RecordFile;
-import dev.holdfast.agent.postgres.Observation;
-import dev.holdfast.agent.postgres.Patience;
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.ServerObservation;
+import dev.holdfast.agent.supervision.ControlLoop;
 import dev.holdfast.agent.supervision.DriftMonitor;
-import dev.holdfast.agent.supervision.EndOfAgent;
-import dev.holdfast.agent.supervision.Guard;
-import dev.holdfast.agent.supervision.GuardLoop;
 import dev.holdfast.agent.supervision.Housekeeping;
-import dev.holdfast.agent.supervision.LeaseWatch;
+import dev.holdfast.agent.supervision.LeaseEnforcer;
+import dev.holdfast.agent.supervision.PauseDetector;
+import dev.holdfast.agent.supervision.PostgresSupervisor;
+import dev.holdfast.agent.supervision.ShutdownHandler;
 import dev.holdfast.agent.supervision.ShutdownSwitchover;
 import dev.holdfast.agent.supervision.StorageProbe;
-import dev.holdfast.agent.supervision.Wakefulness;
 import dev.holdfast.client.HttpClients;
 import java.io.IOException;
 import java.time.Clock;
@@ -41,23 +41,23 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
 
-/** Wires the agent of a PostgreSQL node. */
+/** Configures the agent of a PostgreSQL node. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = AgentConfiguration.HOST, havingValue = "false", matchIfMissing = true)
 @EnableConfigurationProperties({AgentSettings.class, ShutdownSwitchoverSettings.class})
 @ComponentScan({"dev.holdfast.agent.control", "dev.holdfast.agent.probe"})
 class AgentConfiguration {
 
-    /** The setting that makes an agent that of a host. */
+    /** The property that selects host mode. */
     static final String HOST = "holdfast.agent.host";
 
-    /** Often enough to notice a freeze within a fraction of what is tolerated. */
-    private static final Duration HEARTBEAT = Duration.ofMillis(100);
+    /** Short enough to detect a pause within a fraction of the tolerance. */
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(100);
 
-    /** Within it a server that prints errors as fast as it can writes no more than the file may hold. */
+    /** Short enough that a server that logs errors at full speed stays within the size limit of the log file. */
     private static final Duration SERVER_LOG_INTERVAL = Duration.ofSeconds(1);
 
-    /** Soon enough for what is kept for a day. */
+    /** Sufficient for data that is retained for a day. */
     private static final Duration REPLACED_DATA_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration DRIFT_CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -66,8 +66,11 @@ class AgentConfiguration {
 
     private static final Duration CONTROL_API_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Told when the server has ended or something was done to it; what listens is made after what tells it. */
-    static final class Bell implements Runnable {
+    /**
+     * Forwards notifications that the server has exited or was changed. Needed because the listener is created after
+     * the components that notify it.
+     */
+    static final class ChangeNotifier implements Runnable {
 
         private final AtomicReference<Runnable> listener = new AtomicReference<>(() -> {});
 
@@ -80,14 +83,14 @@ class AgentConfiguration {
     AgentConfiguration(Environment environment) {
         if (environment.containsProperty(HOST)) {
             throw new IllegalStateException(
-                    HOST + " is set, and with spring.aot.enabled this is the agent of a PostgreSQL"
-                            + " node whatever is set: start that of a host without it");
+                    HOST + " is set, but spring.aot.enabled always starts the agent of a PostgreSQL node;"
+                            + " start a host agent without spring.aot.enabled");
         }
     }
 
     @Bean
-    Bell bell() {
-        return new Bell();
+    ChangeNotifier changeNotifier() {
+        return new ChangeNotifier();
     }
 
     @Bean
@@ -101,149 +104,159 @@ class AgentConfiguration {
     }
 
     @Bean
-    RecordFile recordFile(AgentSettings settings) throws IOException {
-        return new RecordFile(settings.stateDirectory().toAbsolutePath(), settings.cluster(), settings.node());
+    AgentRecordFile recordFile(AgentSettings settings) throws IOException {
+        return new AgentRecordFile(settings.stateDirectory().toAbsolutePath(), settings.cluster(), settings.node());
     }
 
     @Bean
-    Patience.Pause pause() {
+    Poller.Sleeper sleeper() {
         return Thread::sleep;
     }
 
     @Bean
     PostgresEngine postgresEngine(
-            AgentSettings settings, LongSupplier nanoClock, Patience.Pause pause, InstantSource clock, Bell bell)
+            AgentSettings settings,
+            LongSupplier nanoClock,
+            Poller.Sleeper sleeper,
+            InstantSource clock,
+            ChangeNotifier changeNotifier)
             throws PostgresException {
-        return PostgresEngine.of(settings.engine(), new Patience(nanoClock, pause), clock, bell);
+        return PostgresEngine.of(settings.engineSettings(), new Poller(nanoClock, sleeper), clock, changeNotifier);
     }
 
     @Bean
-    PrimaryLease primaryLease(AgentSettings settings, @SuppressWarnings("UnusedVariable") RecordFile recordFile)
+    PrimaryLease primaryLease(
+            AgentSettings settings, @SuppressWarnings("UnusedVariable") AgentRecordFile agentRecordFile)
             throws IOException {
         return new PrimaryLease(
                 new BootClock(),
                 settings.stateDirectory().toAbsolutePath(),
-                settings.engine().data(),
+                settings.engineSettings().data(),
                 UUID.randomUUID().toString());
     }
 
     @Bean
     CommandFailures commandFailures(PostgresEngine engine, PrimaryLease lease, LongSupplier nanoClock) {
-        return new CommandFailures(new PostgresWork(engine, lease), nanoClock);
+        return new CommandFailures(new PostgresCommandHandler(engine, lease), nanoClock);
     }
 
     @Bean(initMethod = "resumeAfterRestart")
-    OrderDesk orderDesk(RecordFile recordFile, CommandFailures commands, AgentSettings settings, Bell bell)
+    CommandExecutor commandExecutor(
+            AgentRecordFile agentRecordFile,
+            CommandFailures commands,
+            AgentSettings settings,
+            ChangeNotifier changeNotifier)
             throws IOException {
-        return new OrderDesk(
-                recordFile,
+        return new CommandExecutor(
+                agentRecordFile,
                 commands,
-                settings.orderWait(),
-                Thread.ofVirtual().name("order-", 0).factory(),
-                bell);
+                settings.commandWait(),
+                Thread.ofVirtual().name("command-", 0).factory(),
+                changeNotifier);
     }
 
     @Bean
-    Wakefulness wakefulness(LongSupplier nanoClock, InstantSource clock, AgentSettings settings) {
-        return new Wakefulness(nanoClock, clock, settings.freezeTolerance());
+    PauseDetector pauseDetector(LongSupplier nanoClock, InstantSource clock, AgentSettings settings) {
+        return new PauseDetector(nanoClock, clock, settings.freezeTolerance());
     }
 
     @Bean(initMethod = "start")
-    GuardLoop heartbeat(Wakefulness wakefulness) {
-        return new GuardLoop(
-                wakefulness::look,
-                HEARTBEAT,
+    ControlLoop heartbeat(PauseDetector pauseDetector) {
+        return new ControlLoop(
+                pauseDetector::check,
+                HEARTBEAT_INTERVAL,
                 Thread.ofPlatform().name("heartbeat").factory());
     }
 
-    /** On a thread of its own, so that nothing keeps it from ending a server. */
+    /** Runs on a dedicated thread, so that nothing delays stopping the server when its lease expires. */
     @Bean(initMethod = "start")
-    GuardLoop leaseLoop(PostgresEngine engine, OrderDesk desk, PrimaryLease lease) {
-        return new GuardLoop(
-                new LeaseWatch(engine, desk, lease)::look,
-                HEARTBEAT,
+    ControlLoop leaseLoop(PostgresEngine engine, CommandExecutor executor, PrimaryLease lease) {
+        return new ControlLoop(
+                new LeaseEnforcer(engine, executor, lease)::enforce,
+                HEARTBEAT_INTERVAL,
                 Thread.ofPlatform().name("lease").factory());
     }
 
     @Bean
     Housekeeping housekeeping(PostgresEngine engine, AgentSettings settings) {
-        return new Housekeeping(engine, settings.keepReplaced(), settings.keepReplacedCopies());
+        return new Housekeeping(engine, settings.replacedDataRetention(), settings.replacedDataCopies());
     }
 
     @Bean(initMethod = "start")
-    GuardLoop serverLogLoop(Housekeeping housekeeping) {
-        return new GuardLoop(
-                housekeeping::boundServerLog,
+    ControlLoop serverLogLoop(Housekeeping housekeeping) {
+        return new ControlLoop(
+                housekeeping::rotateServerLog,
                 SERVER_LOG_INTERVAL,
                 Thread.ofPlatform().name("server-log").factory());
     }
 
-    /** On a thread of its own: to unlink a large database takes minutes. */
+    /** Runs on a dedicated thread, because deleting a large database takes minutes. */
     @Bean(initMethod = "start")
-    GuardLoop replacedDataLoop(Housekeeping housekeeping) {
-        return new GuardLoop(
+    ControlLoop replacedDataLoop(Housekeeping housekeeping) {
+        return new ControlLoop(
                 housekeeping::deleteReplaced,
                 REPLACED_DATA_INTERVAL,
                 Thread.ofPlatform().name("replaced-data").factory());
     }
 
-    /** On a thread of its own: an archive may take minutes for a file. */
+    /** Runs on a dedicated thread, because archiving one file can take minutes. */
     @Bean(initMethod = "start")
-    GuardLoop lateArchivingLoop(Housekeeping housekeeping, AgentSettings settings) {
-        return new GuardLoop(
-                housekeeping::archiveWhatWasLeft,
-                settings.repairPause(),
-                Thread.ofPlatform().name("late-archiving").factory());
+    ControlLoop leftoverWalLoop(Housekeeping housekeeping, AgentSettings settings) {
+        return new ControlLoop(
+                housekeeping::archiveLeftoverWal,
+                settings.retryInterval(),
+                Thread.ofPlatform().name("leftover-wal").factory());
     }
 
     @Bean
-    ControlContact controlContact(LongSupplier nanoClock) {
-        return new ControlContact(nanoClock);
+    ControlPlaneContact controlPlaneContact(LongSupplier nanoClock) {
+        return new ControlPlaneContact(nanoClock);
     }
 
     @Bean
-    Guard guard(
+    PostgresSupervisor postgresSupervisor(
             PostgresEngine engine,
-            OrderDesk desk,
-            Wakefulness wakefulness,
-            ControlContact contact,
+            CommandExecutor executor,
+            PauseDetector pauseDetector,
+            ControlPlaneContact contact,
             AgentSettings settings,
             LongSupplier nanoClock) {
-        return new Guard(engine, desk, wakefulness, contact, settings.timings(), nanoClock);
+        return new PostgresSupervisor(engine, executor, pauseDetector, contact, settings.timings(), nanoClock);
     }
 
     @Bean(initMethod = "start")
-    GuardLoop driftLoop(PostgresEngine engine, OrderDesk desk, Guard guard) {
-        return new GuardLoop(
-                new DriftMonitor(engine, desk, guard)::check,
+    ControlLoop driftLoop(PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor) {
+        return new ControlLoop(
+                new DriftMonitor(engine, executor, supervisor)::check,
                 DRIFT_CHECK_INTERVAL,
                 Thread.ofPlatform().name("drift").factory());
     }
 
     @Bean
-    StorageProbe storageProbe(PostgresEngine engine, Guard guard, AgentSettings settings, LongSupplier nanoClock) {
+    StorageProbe storageProbe(
+            PostgresEngine engine, PostgresSupervisor supervisor, AgentSettings settings, LongSupplier nanoClock) {
         // A write that blocks must not occupy the carrier of a virtual thread.
         Executor writer =
                 write -> Thread.ofPlatform().name("storage-write").daemon().start(write);
         return new StorageProbe(
                 engine::probeStorage,
-                () -> guard.status().seen().flatMap(Observation::flushed),
+                () -> supervisor.status().observation().flatMap(ServerObservation::flushed),
                 settings.writeTimeout(),
                 writer,
                 nanoClock);
     }
 
     @Bean(initMethod = "start")
-    GuardLoop storageLoop(StorageProbe probe) {
-        return new GuardLoop(
+    ControlLoop storageLoop(StorageProbe probe) {
+        return new ControlLoop(
                 probe::check,
                 STORAGE_CHECK_INTERVAL,
                 Thread.ofPlatform().name("storage").factory());
     }
 
     @Bean
-    EndOfAgent endOfAgent(PostgresEngine engine, AgentSettings settings) {
-        return new EndOfAgent(engine, settings.stopWithAgent());
+    ShutdownHandler shutdownHandler(PostgresEngine engine, AgentSettings settings) {
+        return new ShutdownHandler(engine, settings.stopWithAgent());
     }
 
     /** The event is published before the web server stops, so the agent still receives the switchover's commands. */
@@ -251,21 +264,22 @@ class AgentConfiguration {
     ApplicationListener<ContextClosedEvent> shutdownSwitchover(
             AgentSettings agent,
             ShutdownSwitchoverSettings settings,
-            Guard guard,
+            PostgresSupervisor supervisor,
             ObjectProvider<RestClient.Builder> builder,
             LongSupplier nanoClock,
-            Patience.Pause pause) {
+            Poller.Sleeper sleeper) {
         if (!agent.stopWithAgent() || settings.url().isEmpty()) {
             return _ -> {};
         }
         var control = new HttpClients(builder.getObject(), CONTROL_API_TIMEOUT, settings.token())
                 .service(ShutdownSwitchover.ControlApi.class, settings.url().get(), CONTROL_API_TIMEOUT);
-        BooleanSupplier isPrimaryWithStandbys = () -> guard.status()
-                .seen()
+        BooleanSupplier isPrimaryWithStandbys = () -> supervisor
+                .status()
+                .observation()
                 .filter(server -> !server.inRecovery() && !server.standbys().isEmpty())
                 .isPresent();
-        var switchover =
-                new ShutdownSwitchover(control, agent.cluster(), agent.node(), isPrimaryWithStandbys, nanoClock, pause);
+        var switchover = new ShutdownSwitchover(
+                control, agent.cluster(), agent.node(), isPrimaryWithStandbys, nanoClock, sleeper);
         return _ -> {
             try {
                 switchover.run(settings.timeout());
@@ -275,15 +289,22 @@ class AgentConfiguration {
         };
     }
 
-    /** @param endOfAgent closed after the loop, which would start the server again */
+    /**
+     * Creates the loop that supervises the server.
+     *
+     * @param shutdownHandler injected so that it is closed after the loop, which would otherwise restart the server
+     */
     @Bean(initMethod = "start")
-    GuardLoop guardLoop(
-            Guard guard, AgentSettings settings, Bell bell, @SuppressWarnings("UnusedVariable") EndOfAgent endOfAgent) {
-        GuardLoop loop = new GuardLoop(
-                guard::look,
+    ControlLoop supervisorLoop(
+            PostgresSupervisor supervisor,
+            AgentSettings settings,
+            ChangeNotifier changeNotifier,
+            @SuppressWarnings("UnusedVariable") ShutdownHandler shutdownHandler) {
+        ControlLoop loop = new ControlLoop(
+                supervisor::reconcile,
                 settings.interval(),
-                Thread.ofPlatform().name("guard").factory());
-        bell.listener.set(loop::nudge);
+                Thread.ofPlatform().name("supervisor").factory());
+        changeNotifier.listener.set(loop::trigger);
         return loop;
     }
 }

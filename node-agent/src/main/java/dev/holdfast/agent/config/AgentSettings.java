@@ -2,7 +2,7 @@ package dev.holdfast.agent.config;
 
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.ReplicationTls;
-import dev.holdfast.agent.supervision.GuardTimings;
+import dev.holdfast.agent.supervision.SupervisorTimings;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import jakarta.validation.Valid;
@@ -29,24 +29,24 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Which PostgreSQL node the agent is for, how it runs PostgreSQL, and how long it waits for what.
+ * Settings of the agent of a PostgreSQL node: its identity, how it runs PostgreSQL, and its timeouts.
  *
- * @param stateDirectory where the agent keeps its record; on a disk that outlives the process, and outside the data directory
- * @param stopWithAgent whether PostgreSQL is stopped when the agent is asked to end; else it goes on without the agent
- * @param orderWait how long the sender of an order waits before it is told that it is in progress
- * @param interval from one look at the server to the next
- * @param repairPause from one attempt to start a standby, or to archive what was left, to the next
- * @param freezeTolerance how long the agent may have been stopped without putting the role of a primary in doubt
- * @param confirmationTimeout how long after a freeze a primary serves on before its clients are kept out
- * @param isolationTimeout how long a primary may hear neither the control plane nor its synchronous standbys
+ * @param stateDirectory holds the agent record; must be on persistent storage and outside the data directory
+ * @param stopWithAgent whether PostgreSQL is stopped when the agent shuts down; otherwise it keeps running
+ * @param commandWait how long a command request blocks before the agent responds that it is in progress
+ * @param interval between checks of the server
+ * @param retryInterval between attempts to start a standby or to archive leftover WAL
+ * @param freezeTolerance longest pause of the agent after which a primary need not verify its role
+ * @param confirmationTimeout how long after a pause an unverified primary keeps serving before clients are blocked
+ * @param isolationTimeout how long a primary may run without contact with the control plane or its synchronous standbys
  * @param writeTimeout how long storage may complete no write before the node is reported as unable to commit
- * @param keepReplaced how long data directories are kept that a rewind or clone replaced
- * @param keepReplacedCopies how many of them are kept at most
+ * @param replacedDataRetention how long data directories are retained after a rewind or clone has replaced them
+ * @param replacedDataCopies maximum number of retained data directories
  */
 @ConfigurationProperties("holdfast.agent")
 @Validated
 public record AgentSettings(
-        @NotNull(message = "must be set, or else holdfast.agent.host for the agent of a host")
+        @NotNull(message = "must be set; for a host agent, set holdfast.agent.host instead")
         ClusterId cluster,
 
         @NotNull NodeId node,
@@ -54,13 +54,13 @@ public record AgentSettings(
         @DefaultValue("false") boolean stopWithAgent,
 
         @DefaultValue("1s") @NotNull @DurationMin(millis = 1) @DurationMax(minutes = 1)
-        Duration orderWait,
+        Duration commandWait,
 
         @DefaultValue("200ms") @NotNull @DurationMin(millis = 20) @DurationMax(seconds = 10)
         Duration interval,
 
         @DefaultValue("5s") @NotNull @DurationMin(millis = 100) @DurationMax(minutes = 10)
-        Duration repairPause,
+        Duration retryInterval,
 
         @DefaultValue("1s") @NotNull @DurationMin(millis = 100) @DurationMax(minutes = 1)
         Duration freezeTolerance,
@@ -75,9 +75,9 @@ public record AgentSettings(
         Duration writeTimeout,
 
         @DefaultValue("1d") @NotNull @DurationMin(seconds = 0) @DurationMax(days = 365)
-        Duration keepReplaced,
+        Duration replacedDataRetention,
 
-        @DefaultValue("2") @Min(1) @Max(100) int keepReplacedCopies,
+        @DefaultValue("2") @Min(1) @Max(100) int replacedDataCopies,
         @NotNull @Valid Postgres postgres) {
 
     /** A trailing backslash would continue the record on the next line. */
@@ -97,36 +97,38 @@ public record AgentSettings(
                         .normalize()
                         .startsWith(postgres.dataDirectory().toAbsolutePath().normalize())) {
             throw new IllegalArgumentException("holdfast.agent.state-directory must not be inside the data directory,"
-                    + " which is replaced when the node is cloned anew");
+                    + " which is replaced when the node is cloned (got " + stateDirectory + ")");
         }
     }
 
     /**
-     * The server.
+     * Settings of the PostgreSQL server.
      *
-     * @param configurationDirectory where {@code postgresql.conf} is; empty when in the data directory
-     * @param programs where {@code postgres} is; empty for the newest version that is installed in the usual places
-     * @param runAs the user that an agent which is root runs PostgreSQL as; empty for the owner of the data, or of their folder
-     * @param replicationNetworks from which other agents and standbys come, as {@code pg_hba.conf} writes them
+     * @param configurationDirectory contains {@code postgresql.conf}; empty for the data directory
+     * @param binDir contains {@code postgres}; empty for the newest version in the standard locations
+     * @param runAs the user that runs PostgreSQL if the agent is root; empty for the owner of the data directory or its
+     *     parent
+     * @param replicationNetworks networks of the other agents and standbys, in {@code pg_hba.conf} syntax
      * @param hba {@code pg_hba.conf} records for clients, one line each; they precede those that the file already has
      * @param username a superuser, the same on all nodes
-     * @param sslMode libpq SSL mode of connections to other nodes; {@code require} and stricter also write {@code hostssl} records
+     * @param sslMode libpq SSL mode of connections to other nodes; {@code require} and stricter also write
+     *     {@code hostssl} records
      * @param sslRootCert path of the CA certificates for {@code verify-ca} and {@code verify-full}
-     * @param parameters further settings of PostgreSQL that the agent writes for you
-     * @param archiveCommand {@code archive_command} of whichever node is the primary; empty leaves archiving to the user
-     * @param restoreCommand {@code restore_command} for a standby that needs log which the primary has removed
-     * @param callTimeout of one question over SQL
-     * @param startTimeout until a started server answers, recovery included
-     * @param stopTimeout after which a fast stop becomes an immediate one; below the cluster's {@code timing.fence}, or a
-     *     switchover may be given up while its primary stops
-     * @param streamTimeout until a standby streams, and until a restarted primary's standbys have caught up
-     * @param copyTimeout of a clone or rewind
-     * @param promoteTimeout until a promoted standby takes writes
+     * @param parameters additional PostgreSQL parameters that the agent writes to the configuration
+     * @param archiveCommand {@code archive_command} of the current primary; empty leaves archiving to the user
+     * @param restoreCommand {@code restore_command} for a standby that needs WAL that the primary has removed
+     * @param callTimeout for one SQL query
+     * @param startTimeout until a started server accepts queries, including recovery
+     * @param stopTimeout after which a fast shutdown becomes an immediate one; keep it below the cluster's
+     *     {@code timing.fence}, or a switchover may be aborted while its primary stops
+     * @param streamTimeout until a standby streams, and until the standbys of a restarted primary have caught up
+     * @param copyTimeout for a clone or rewind
+     * @param promoteTimeout until a promoted standby accepts writes
      */
     public record Postgres(
             @NotNull Path dataDirectory,
             Optional<String> configurationDirectory,
-            Optional<String> programs,
+            Optional<String> binDir,
             Optional<String> runAs,
             @DefaultValue("5432") @Min(1) @Max(65_535) int port,
             @DefaultValue("*") @NotNull String listenAddresses,
@@ -174,24 +176,24 @@ public record AgentSettings(
             return all;
         }
 
-        /** Leaves the password out. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "Postgres[dataDirectory=" + dataDirectory + ", port=" + port + "]";
         }
     }
 
-    EngineSettings engine() {
+    EngineSettings engineSettings() {
         return new EngineSettings(
                 node,
                 linkTarget(postgres.dataDirectory().toAbsolutePath().normalize()),
                 postgres.configurationDirectory().map(Path::of).map(Path::toAbsolutePath),
-                postgres.programs().map(Path::of),
+                postgres.binDir().map(Path::of),
                 postgres.runAs(),
                 stateDirectory.toAbsolutePath().resolve("postgres.log"),
                 new EngineSettings.Network(
                         postgres.port(), postgres.listenAddresses(), postgres.replicationNetworks(), postgres.hba()),
-                new EngineSettings.Access(
+                new EngineSettings.Credentials(
                         postgres.username(),
                         postgres.password(),
                         new ReplicationTls(
@@ -201,7 +203,7 @@ public record AgentSettings(
                                                 Path.of(path).toAbsolutePath().toString()))),
                 postgres.allParameters(),
                 postgres.restoreCommand(),
-                new EngineSettings.Limits(
+                new EngineSettings.Timeouts(
                         postgres.callTimeout(),
                         postgres.startTimeout(),
                         postgres.stopTimeout(),
@@ -210,8 +212,8 @@ public record AgentSettings(
                         postgres.promoteTimeout()));
     }
 
-    GuardTimings timings() {
-        return new GuardTimings(interval, repairPause, isolationTimeout, confirmationTimeout);
+    SupervisorTimings timings() {
+        return new SupervisorTimings(interval, retryInterval, isolationTimeout, confirmationTimeout);
     }
 
     /**

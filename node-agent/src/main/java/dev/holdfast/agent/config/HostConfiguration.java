@@ -1,12 +1,12 @@
 package dev.holdfast.agent.config;
 
 import dev.holdfast.agent.artifact.ArtifactStore;
-import dev.holdfast.agent.artifact.Download;
-import dev.holdfast.agent.instance.Instances;
-import dev.holdfast.agent.instance.Launcher;
-import dev.holdfast.agent.instance.Means;
+import dev.holdfast.agent.artifact.HttpDownloader;
+import dev.holdfast.agent.instance.InstanceContext;
+import dev.holdfast.agent.instance.InstanceLauncher;
+import dev.holdfast.agent.instance.InstanceManager;
 import dev.holdfast.agent.lease.BootClock;
-import dev.holdfast.agent.supervision.GuardLoop;
+import dev.holdfast.agent.supervision.ControlLoop;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.model.deployment.HostId;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -27,21 +27,21 @@ import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Wires the agent of a host. */
+/** Configures the agent of an application host. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(AgentConfiguration.HOST)
 @EnableConfigurationProperties(HostSettings.class)
 @ComponentScan("dev.holdfast.agent.instance")
 class HostConfiguration {
 
-    /** An instance that has ended gets a pause of a second before it is started again. */
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(200);
+    /** Well below the one-second backoff before an instance that has exited is restarted. */
+    private static final Duration RECONCILE_INTERVAL = Duration.ofMillis(200);
 
-    /** Within it an instance that writes as fast as it can writes little more than its file may hold. */
+    /** Short enough that an instance that writes at full speed barely exceeds the size limit of its output file. */
     private static final Duration OUTPUT_INTERVAL = Duration.ofSeconds(1);
 
-    /** Soon enough for what is kept for a day. */
-    private static final Duration FORGET_INTERVAL = Duration.ofMinutes(1);
+    /** Sufficient for state that is retained for a day. */
+    private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
 
     HostConfiguration(Environment environment) {
         MutuallyExclusiveConfigurationPropertiesException.throwIfMultipleNonNullValuesIn(settings -> {
@@ -57,63 +57,63 @@ class HostConfiguration {
     }
 
     @Bean
-    Means means(HostSettings settings) throws IOException {
-        return new Means(
+    InstanceContext instanceContext(HostSettings settings) throws IOException {
+        return new InstanceContext(
                 new ArtifactStore(
-                        folder(settings, "artifacts"),
-                        new Download(settings.maximumArtifactSize().toBytes(), settings.downloadTimeout())),
-                new Launcher(settings.runAs()),
+                        subdirectory(settings, "artifacts"),
+                        new HttpDownloader(settings.maximumArtifactSize().toBytes(), settings.downloadTimeout())),
+                new InstanceLauncher(settings.runAs()),
                 Clock.systemUTC(),
                 System::nanoTime,
-                new BootClock().boot(),
+                new BootClock().bootId(),
                 new LongAdder());
     }
 
     @Bean
-    Instances instances(HostSettings settings, Means means) throws IOException {
-        return new Instances(folder(settings, "instances"), means, settings.stopWithAgent());
+    InstanceManager instanceManager(HostSettings settings, InstanceContext context) throws IOException {
+        return new InstanceManager(subdirectory(settings, "instances"), context, settings.stopWithAgent());
     }
 
-    private static Path folder(HostSettings settings, String name) {
+    private static Path subdirectory(HostSettings settings, String name) {
         return settings.stateDirectory().toAbsolutePath().normalize().resolve(name);
     }
 
     @Bean(initMethod = "start")
-    GuardLoop instanceLoop(Instances instances) {
-        return new GuardLoop(
-                instances::look,
-                LOOK_INTERVAL,
+    ControlLoop instanceLoop(InstanceManager instanceManager) {
+        return new ControlLoop(
+                instanceManager::reconcile,
+                RECONCILE_INTERVAL,
                 Thread.ofPlatform().name("instances").factory());
     }
 
-    /** On a thread of its own, as the next: disks may be slow. */
+    /** This loop and the next have dedicated threads, because disks can be slow. */
     @Bean(initMethod = "start")
-    GuardLoop outputLoop(Instances instances) {
-        return new GuardLoop(
-                instances::boundOutput,
+    ControlLoop outputLoop(InstanceManager instanceManager) {
+        return new ControlLoop(
+                instanceManager::rotateOutput,
                 OUTPUT_INTERVAL,
                 Thread.ofPlatform().name("output").factory());
     }
 
     @Bean(initMethod = "start")
-    GuardLoop forgetLoop(Instances instances) {
-        return new GuardLoop(
-                instances::forget,
-                FORGET_INTERVAL,
-                Thread.ofPlatform().name("forget").factory());
+    ControlLoop purgeLoop(InstanceManager instanceManager) {
+        return new ControlLoop(
+                instanceManager::purge,
+                PURGE_INTERVAL,
+                Thread.ofPlatform().name("purge").factory());
     }
 
     @Bean
-    MeterBinder instanceMeters(Instances instances, Means means) {
+    MeterBinder instanceMeters(InstanceManager instanceManager, InstanceContext context) {
         return registry -> {
             for (InstanceReport.State state : InstanceReport.State.values()) {
-                Gauge.builder("holdfast.agent.instances", instances, each -> each.count(state))
-                        .description("Instances on this host, by their state")
+                Gauge.builder("holdfast.agent.instances", instanceManager, each -> each.count(state))
+                        .description("Instances on this host, by state")
                         .tag("state", state.name().toLowerCase(Locale.ROOT))
                         .register(registry);
             }
-            FunctionCounter.builder("holdfast.agent.instance.restarts", means.restarts(), LongAdder::sum)
-                    .description("Processes of instances that had ended by themselves and were started again")
+            FunctionCounter.builder("holdfast.agent.instance.restarts", context.restarts(), LongAdder::sum)
+                    .description("Restarts of instances whose process exited unexpectedly")
                     .register(registry);
         };
     }

@@ -13,13 +13,13 @@ import org.springframework.util.unit.DataSize;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Which host the agent is for, and how it runs instances of applications there.
+ * Settings of the agent of an application host.
  *
- * @param stateDirectory where the agent keeps orders, artifacts, and the folders of instances; on a disk that outlives the process
- * @param runAs the user that an agent which is root runs instances as; empty for a user namespace
- * @param stopWithAgent whether instances end with the agent, and are started again by the next one
- * @param maximumArtifactSize of one artifact
- * @param downloadTimeout of one artifact
+ * @param stateDirectory holds instance specs, artifacts and instance directories; must be on persistent storage
+ * @param runAs the user that runs instances if the agent is root; empty for a user namespace
+ * @param stopWithAgent whether instances stop with the agent; the next agent process restarts them
+ * @param maximumArtifactSize per artifact
+ * @param downloadTimeout per artifact
  */
 @ConfigurationProperties("holdfast.agent")
 @Validated

@@ -1,13 +1,13 @@
 package dev.holdfast.agent.control;
 
-import dev.holdfast.agent.isolation.ControlContact;
-import dev.holdfast.agent.order.OrderDesk;
-import dev.holdfast.agent.supervision.Guard;
-import dev.holdfast.agent.supervision.Wakefulness;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.isolation.ControlPlaneContact;
+import dev.holdfast.agent.supervision.PauseDetector;
+import dev.holdfast.agent.supervision.PostgresSupervisor;
 import dev.holdfast.api.access.Scope;
-import dev.holdfast.api.agent.AgentOrder;
+import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.OrderAnswer;
+import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -26,66 +26,70 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Takes orders and tells how the node is. */
+/** Accepts commands and reports the node's state. */
 @RestController
 @RequestMapping(path = "/api/v1/agent", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(name = "Agent", description = "The agent beside a PostgreSQL node; failover-service is its caller")
+@Tag(name = "Agent", description = "Agent of a PostgreSQL node, called by failover-service")
 class AgentController {
 
-    static final int MOST_HOLD_MILLIS = 10_000;
+    static final int MAX_HOLD_MILLIS = 10_000;
 
-    private final OrderDesk desk;
-    private final Reports reports;
-    private final ControlContact contact;
-    private final Wakefulness wakefulness;
-    private final Guard guard;
+    private final CommandExecutor executor;
+    private final ReportBuilder reportBuilder;
+    private final ControlPlaneContact contact;
+    private final PauseDetector pauseDetector;
+    private final PostgresSupervisor supervisor;
 
-    AgentController(OrderDesk desk, Reports reports, ControlContact contact, Wakefulness wakefulness, Guard guard) {
-        this.desk = desk;
-        this.reports = reports;
+    AgentController(
+            CommandExecutor executor,
+            ReportBuilder reportBuilder,
+            ControlPlaneContact contact,
+            PauseDetector pauseDetector,
+            PostgresSupervisor supervisor) {
+        this.executor = executor;
+        this.reportBuilder = reportBuilder;
         this.contact = contact;
-        this.wakefulness = wakefulness;
-        this.guard = guard;
+        this.pauseDetector = pauseDetector;
+        this.supervisor = supervisor;
     }
 
     @GetMapping("/state")
     @Operation(
-            summary = "Tell how the node is",
-            description =
-                    "A service names the cluster's epoch as it knows it. That is also the heartbeat by which a primary"
-                            + " knows that the control plane is there. One that says which state it knows is answered as"
-                            + " soon as PostgreSQL is in another, or after holdMillis.")
+            summary = "Get node state",
+            description = "A service passes the cluster epoch that it knows. The call is also the heartbeat that"
+                    + " tells a primary that the control plane is reachable. With knownState, the response is"
+                    + " delayed until PostgreSQL is in a different state or holdMillis has elapsed.")
     AgentReport state(
             @RequestParam(required = false) Optional<Long> epoch,
-            @RequestParam(required = false) Optional<PostgresState> known,
-            @RequestParam(required = false) Optional<@Min(0) @Max(MOST_HOLD_MILLIS) Integer> holdMillis)
+            @RequestParam(required = false) Optional<PostgresState> knownState,
+            @RequestParam(required = false) Optional<@Min(0) @Max(MAX_HOLD_MILLIS) Integer> holdMillis)
             throws InterruptedException {
-        wakefulness.look();
-        if (isService()) {
-            contact.heard(epoch, desk.record().accepted().epoch());
+        pauseDetector.check();
+        if (isServiceCaller()) {
+            contact.recordContact(epoch, executor.record().accepted().epoch());
         }
-        if (known.isPresent() && holdMillis.isPresent()) {
-            guard.awaitOtherThan(known.get(), Duration.ofMillis(holdMillis.get()));
+        if (knownState.isPresent() && holdMillis.isPresent()) {
+            supervisor.awaitStateChange(knownState.get(), Duration.ofMillis(holdMillis.get()));
         }
-        return reports.now();
+        return reportBuilder.build();
     }
 
-    @PostMapping("/orders")
+    @PostMapping("/commands")
     @Operation(
-            summary = "Give an order",
-            description =
-                    "Answers when what it asks for holds, or after a short time that it is in progress; repeat it to learn"
-                            + " more. An order with a lower number than one that was accepted is refused with"
-                            + " stale-order.")
-    OrderAnswer order(@Valid @RequestBody AgentOrder order) throws InterruptedException {
-        wakefulness.look();
-        OrderAnswer answer = desk.submit(order);
-        contact.heard(
-                Optional.of(order.number().epoch()), desk.record().accepted().epoch());
-        return answer.withReport(reports.now());
+            summary = "Submit a command",
+            description = "Responds when the requested state is reached, or after a short wait with IN_PROGRESS."
+                    + " Repeat the command to poll for its outcome. A command whose fencing token is lower"
+                    + " than an accepted one is rejected with stale-command.")
+    CommandResponse submitCommand(@Valid @RequestBody AgentCommand command) throws InterruptedException {
+        pauseDetector.check();
+        CommandResponse response = executor.submit(command);
+        contact.recordContact(
+                Optional.of(command.fencingToken().epoch()),
+                executor.record().accepted().epoch());
+        return response.withReport(reportBuilder.build());
     }
 
-    private static boolean isService() {
+    private static boolean isServiceCaller() {
         Authentication caller = SecurityContextHolder.getContext().getAuthentication();
         return caller != null
                 && caller.getAuthorities().stream()

@@ -12,7 +12,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Changes to files that a power cut can't undo once they are reported as done. */
+/** File operations that survive a power failure once they have returned. */
 public final class DurableFile {
 
     private static final FileAttribute<?> OWNER_ONLY =
@@ -26,91 +26,94 @@ public final class DurableFile {
 
     private DurableFile() {}
 
-    /** Replaces the content whole: a reader sees the old text or the new one. The file belongs to its folder's owner. */
+    /** Replaces the content atomically. The file gets the owner of its directory. */
     public static void write(Path file, String content) throws IOException {
-        writeFor(folder(file), file, content);
+        writeOwnedBy(parentOf(file), file, content);
     }
 
-    /** The same for whoever owns another file or folder. */
-    public static void writeFor(Path owned, Path file, String content) throws IOException {
-        Path draft = draft(file, content.getBytes(StandardCharsets.UTF_8));
-        giveToOwnerOf(owned, draft);
-        rename(draft, file);
+    /** Replaces the content atomically. The file gets the owner of the reference path. */
+    public static void writeOwnedBy(Path ownerReference, Path file, String content) throws IOException {
+        Path tempFile = writeTempFile(file, content.getBytes(StandardCharsets.UTF_8));
+        copyOwner(ownerReference, tempFile);
+        rename(tempFile, file);
     }
 
-    /** The same for a file of somebody else's, which keeps its owner and its rights. */
+    /** Replaces the content of an existing file atomically, and preserves its owner and permissions. */
     public static void edit(Path file, String content) throws IOException {
         edit(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Like {@link #edit(Path, String)}, for a file whose encoding is unknown. */
     public static void edit(Path file, byte[] content) throws IOException {
-        Path draft = draft(file, content);
-        Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(file));
-        giveToOwnerOf(file, draft);
-        rename(draft, file);
+        Path tempFile = writeTempFile(file, content);
+        Files.setPosixFilePermissions(tempFile, Files.getPosixFilePermissions(file));
+        copyOwner(file, tempFile);
+        rename(tempFile, file);
     }
 
-    private static Path draft(Path file, byte[] content) throws IOException {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(draft);
-        try (FileChannel channel =
-                FileChannel.open(draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OWNER_ONLY)) {
+    private static Path writeTempFile(Path file, byte[] content) throws IOException {
+        Path tempFile = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(tempFile);
+        try (FileChannel channel = FileChannel.open(
+                tempFile, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OWNER_ONLY)) {
             ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
             channel.force(true);
         }
-        return draft;
+        return tempFile;
     }
 
     public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
-            syncFolder(folder(file));
+            syncDirectory(parentOf(file));
         }
     }
 
-    /** Gives a file or folder another name in the same file system. A file takes the place of one that has it. */
+    /** Renames a file or directory within one file system. An existing target file is replaced. */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        syncFolder(folder(to));
+        syncDirectory(parentOf(to));
     }
 
-    /** Gives a file that was written elsewhere in the same file system its name, once all of it is on disk. */
-    public static void publish(Path draft, Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.READ)) {
+    /** Flushes a temporary file to disk, and then renames it within the same file system. */
+    public static void publish(Path tempFile, Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(tempFile, StandardOpenOption.READ)) {
             channel.force(true);
         }
-        rename(draft, file);
+        rename(tempFile, file);
     }
 
-    /** Makes the folder, if there is none, in one that exists. */
-    public static void createFolder(Path path) throws IOException {
+    /** Creates the directory if it does not exist. Its parent must exist. */
+    public static void createDirectory(Path path) throws IOException {
         Files.createDirectories(path);
-        syncFolder(folder(path));
+        syncDirectory(parentOf(path));
     }
 
-    /** What root writes for the server has to be the server's, as the model is. Others can give nothing away. */
-    public static void giveToOwnerOf(Path model, Path file) throws IOException {
+    /**
+     * Gives a file that root has written the owner of the reference path, so that the server can use it. Other users
+     * cannot change ownership.
+     */
+    public static void copyOwner(Path reference, Path file) throws IOException {
         if (Files.getAttribute(file, OWNER).equals(ROOT)) {
-            Files.setAttribute(file, OWNER, Files.getAttribute(model, OWNER));
-            Files.setAttribute(file, GROUP, Files.getAttribute(model, GROUP));
+            Files.setAttribute(file, OWNER, Files.getAttribute(reference, OWNER));
+            Files.setAttribute(file, GROUP, Files.getAttribute(reference, GROUP));
         }
     }
 
-    /** Makes names that were given in the folder durable. */
-    private static void syncFolder(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    /** Makes the directory's entries durable. */
+    private static void syncDirectory(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
-    private static Path folder(Path file) {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder == null) {
-            throw new IllegalArgumentException(file + " is not in a folder");
+    private static Path parentOf(Path file) {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null) {
+            throw new IllegalArgumentException(file + " has no parent directory");
         }
-        return folder;
+        return directory;
     }
 }

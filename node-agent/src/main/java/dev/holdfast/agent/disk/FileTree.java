@@ -8,18 +8,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Folders with all that is in them. */
+/** Operations on directory trees. */
 public final class FileTree {
 
     private FileTree() {}
 
-    /** Deletes the folder, if there is one. Links are deleted, not followed. */
-    public static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+    /** Deletes the directory recursively, if it exists. Symbolic links are deleted, not followed. */
+    public static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
         List<Path> deepestFirst;
-        try (Stream<Path> paths = Files.walk(folder)) {
+        try (Stream<Path> paths = Files.walk(directory)) {
             deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();
         }
         for (Path path : deepestFirst) {
@@ -27,11 +27,11 @@ public final class FileTree {
         }
     }
 
-    public static boolean isAbsentOrEmpty(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
+    public static boolean isAbsentOrEmpty(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
             return true;
         }
-        try (Stream<Path> content = Files.list(folder)) {
+        try (Stream<Path> content = Files.list(directory)) {
             return content.findAny().isEmpty();
         }
     }

@@ -1,4 +1,4 @@
-/** Files that are whole and durable before anything relies on them. */
+/** Atomic and durable file operations. */
 @NullMarked
 package dev.holdfast.agent.disk;
 

@@ -1,8 +1,8 @@
 package dev.holdfast.agent.instance;
 
 import dev.holdfast.api.host.HostApi;
-import dev.holdfast.api.host.InstanceOrder;
 import dev.holdfast.api.host.InstanceReport;
+import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.deployment.HostId;
@@ -26,65 +26,61 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Takes orders for instances and tells how they are; {@link HostApi} is the same as its caller sees it. */
+/** Runs, terminates and lists instances. {@link HostApi} is the client interface of this API. */
 @RestController
 @RequestMapping(path = "/api/v1/host/instances", produces = MediaType.APPLICATION_JSON_VALUE)
-@Tag(
-        name = "Host",
-        description = "The agent of a host, which runs instances of applications; region-service is its caller")
+@Tag(name = "Host", description = "Agent of a host that runs application instances, called by region-service")
 class InstanceController {
 
-    private static final int MOST_LINES = 1000;
+    private static final int MAX_LINES = 1000;
 
     private final HostId host;
-    private final Instances instances;
+    private final InstanceManager instanceManager;
 
-    InstanceController(HostId host, Instances instances) {
+    InstanceController(HostId host, InstanceManager instanceManager) {
         this.host = host;
-        this.instances = instances;
+        this.instanceManager = instanceManager;
     }
 
-    /** Comes before every request. */
+    /** Rejects requests for another host. Runs before every handler. */
     @ModelAttribute
-    void requireMeant(@RequestHeader(name = HostApi.HOST_HEADER, required = false) Optional<String> meant) {
-        if (meant.filter(other -> !other.equals(host.value())).isPresent()) {
+    void requireThisHost(@RequestHeader(name = HostApi.HOST_HEADER, required = false) Optional<String> targetHost) {
+        if (targetHost.filter(other -> !other.equals(host.value())).isPresent()) {
             throw new ProblemException(ProblemCode.WRONG_HOST, "This is the agent of host " + host + ".");
         }
     }
 
     @GetMapping
     @Operation(
-            summary = "List the instances",
-            description = "Those that are to run, and those that were ended within the last day.")
+            summary = "List instances",
+            description = "Includes active instances and those that were terminated within the last day.")
     List<InstanceReport> instances() {
-        return instances.reports();
+        return instanceManager.reports();
     }
 
     @PutMapping("/{id}")
     @Operation(
             summary = "Run an instance",
-            description =
-                    "It runs until it is ended, whatever happens to its process or to the agent. The same order again"
-                            + " changes nothing. Another one is refused with ordered-otherwise, and one for an instance"
-                            + " that was ended with stale-order.")
-    InstanceReport run(@PathVariable NodeId id, @Valid @RequestBody InstanceOrder order) {
-        return instances.run(id, order);
+            description = "The instance runs until it is terminated, even if its process or the agent crashes."
+                    + " Repeating the same spec has no effect. A different spec is rejected with"
+                    + " instance-spec-conflict, and a spec for a terminated instance with stale-command.")
+    InstanceReport run(@PathVariable NodeId id, @Valid @RequestBody InstanceSpec spec) {
+        return instanceManager.run(id, spec);
     }
 
     @DeleteMapping("/{id}")
     @Operation(
-            summary = "End an instance for good",
-            description =
-                    "Its processes get SIGTERM, and SIGKILL when the order's stopTimeout has passed. Answers at once;"
-                            + " repeat it until the state is ENDED.")
-    InstanceReport end(@PathVariable NodeId id) {
-        return instances.end(id);
+            summary = "Terminate an instance",
+            description = "Sends SIGTERM to its processes, and SIGKILL after the spec's stopTimeout."
+                    + " Responds immediately; repeat the request until the state is TERMINATED.")
+    InstanceReport terminate(@PathVariable NodeId id) {
+        return instanceManager.terminate(id);
     }
 
     @GetMapping("/{id}/output")
-    @Operation(summary = "Show what an instance has written last", description = "Lines, the oldest first.")
+    @Operation(summary = "Get recent output of an instance", description = "Returns lines, oldest first.")
     List<String> output(
-            @PathVariable NodeId id, @RequestParam(defaultValue = "100") @Min(1) @Max(MOST_LINES) int lines) {
-        return instances.output(id, lines);
+            @PathVariable NodeId id, @RequestParam(defaultValue = "100") @Min(1) @Max(MAX_LINES) int lines) {
+        return instanceManager.output(id, lines);
     }
 }

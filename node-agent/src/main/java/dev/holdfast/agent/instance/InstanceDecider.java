@@ -3,91 +3,91 @@ package dev.holdfast.agent.instance;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides what is done next about an instance. */
+/** Decides the next step for an instance. */
 final class InstanceDecider {
 
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
     private InstanceDecider() {}
 
-    /** How far the agent's last attempt to get the instance to run has come. */
-    enum Attempt {
-        /** None is under way, or the artifact has just been downloaded. */
+    /** The state of the latest attempt to run the instance. */
+    enum AttemptState {
+        /** No attempt is in progress, or the download has just completed. */
         NONE,
         /** The artifact is being downloaded. */
         FETCHING,
-        /** The process that was started lives. */
+        /** The main process is running. */
         RUNNING,
-        /** That process has ended, and others that came from it live. */
-        LEFT_BEHIND,
-        /** The download has failed, or every process has ended. */
+        /** The main process has exited, but its descendants are still running. */
+        ORPHANS_REMAIN,
+        /** The download has failed, or all processes have exited. */
         FAILED
     }
 
-    /** What is to be done. */
+    /** The action to take. */
     enum Step {
         NOTHING,
         /** Download the artifact. */
         FETCH,
         START,
-        /** Wait for a while before another attempt. */
-        REST,
-        /** Ask every process to end. */
-        ASK_TO_END,
+        /** Wait before the next attempt. */
+        BACK_OFF,
+        /** Send SIGTERM to all processes. */
+        TERMINATE,
         KILL,
-        /** It has no process, and gets none any more. */
-        CLOSE
+        /** Mark the instance as terminated: it has no processes and is never started again. */
+        MARK_TERMINATED
     }
 
     /**
-     * What is known.
+     * The observed state of an instance.
      *
-     * @param wanted whether it was ordered to run, and not to end since
-     * @param fetched whether the artifact is there
-     * @param rested whether the pause since the last failure is over
-     * @param asked how long ago its processes were asked to end; empty when they weren't
-     * @param stopTimeout how long they may take for it
+     * @param shouldRun whether it was requested to run and has not been terminated since
+     * @param fetched whether the artifact is cached
+     * @param backoffElapsed whether the backoff after the last failure has elapsed
+     * @param sinceSigterm time since SIGTERM was sent; empty if it was not sent
+     * @param stopTimeout how long the processes may take to exit
      */
-    record Situation(
-            boolean wanted,
-            Attempt attempt,
+    record Input(
+            boolean shouldRun,
+            AttemptState attempt,
             boolean fetched,
-            boolean rested,
-            Optional<Duration> asked,
+            boolean backoffElapsed,
+            Optional<Duration> sinceSigterm,
             Duration stopTimeout) {}
 
-    static Step decide(Situation now) {
-        return now.wanted() ? towardsRunning(now) : towardsEnd(now);
+    static Step decide(Input input) {
+        return input.shouldRun() ? decideStart(input) : decideStop(input);
     }
 
-    private static Step towardsRunning(Situation now) {
-        return switch (now.attempt()) {
-            case NONE -> now.rested() ? (now.fetched() ? Step.START : Step.FETCH) : Step.NOTHING;
+    private static Step decideStart(Input input) {
+        return switch (input.attempt()) {
+            case NONE -> input.backoffElapsed() ? (input.fetched() ? Step.START : Step.FETCH) : Step.NOTHING;
             case FETCHING, RUNNING -> Step.NOTHING;
-            // They could hold the port that the next process needs.
-            case LEFT_BEHIND -> Step.KILL;
-            case FAILED -> Step.REST;
+            // They may hold the port that the next process needs.
+            case ORPHANS_REMAIN -> Step.KILL;
+            case FAILED -> Step.BACK_OFF;
         };
     }
 
-    private static Step towardsEnd(Situation now) {
-        return switch (now.attempt()) {
-            case NONE, FETCHING, FAILED -> Step.CLOSE;
-            case RUNNING, LEFT_BEHIND ->
-                now.asked()
-                        .map(ago -> ago.compareTo(now.stopTimeout()) < 0 ? Step.NOTHING : Step.KILL)
-                        .orElse(Step.ASK_TO_END);
+    private static Step decideStop(Input input) {
+        return switch (input.attempt()) {
+            case NONE, FETCHING, FAILED -> Step.MARK_TERMINATED;
+            case RUNNING, ORPHANS_REMAIN ->
+                input.sinceSigterm()
+                        .map(elapsed -> elapsed.compareTo(input.stopTimeout()) < 0 ? Step.NOTHING : Step.KILL)
+                        .orElse(Step.TERMINATE);
         };
     }
 
-    /** From a failure to the next attempt: doubles with each failure in a row. */
-    static Duration pauseAfter(int failures) {
-        Duration pause = FIRST_PAUSE;
-        for (int failure = 1; failure < failures && pause.compareTo(LONGEST_PAUSE) < 0; failure++) {
-            pause = pause.multipliedBy(2);
+    /** Returns the delay before the next attempt, which doubles with each consecutive failure. */
+    static Duration backoffAfter(int failures) {
+        Duration backoff = INITIAL_BACKOFF;
+        for (int failure = 1; failure < failures && backoff.compareTo(MAX_BACKOFF) < 0; failure++) {
+            backoff = backoff.multipliedBy(2);
         }
-        return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+        return backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF;
     }
 }

@@ -6,53 +6,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What runs of an instance since it was last started. Times are readings of a monotonic clock, in nanoseconds. */
+/** The processes of an instance since its last start. Times are monotonic clock readings in nanoseconds. */
 final class InstanceProcesses {
 
     private final ProcessGroup group;
-    private final Optional<Process> first;
-    private final long since;
-    private Optional<Long> askedToEnd = Optional.empty();
+    private final Optional<Process> mainProcess;
+    private final long startedAt;
+    private Optional<Long> sigtermSentAt = Optional.empty();
 
     /**
-     * @param first the first process; empty when an earlier agent has started it, and nobody tells how it ends
-     * @param since when it was started, or found
+     * Tracks a process group.
+     *
+     * @param mainProcess empty if an earlier agent process started it, in which case its exit status is unavailable
+     * @param startedAt when it was started or rediscovered
      */
-    InstanceProcesses(ProcessGroup group, Optional<Process> first, long since) {
+    InstanceProcesses(ProcessGroup group, Optional<Process> mainProcess, long startedAt) {
         this.group = group;
-        this.first = first;
-        this.since = since;
+        this.mainProcess = mainProcess;
+        this.startedAt = startedAt;
     }
 
-    InstanceDecider.Attempt state() {
-        if (first.map(Process::isAlive).orElseGet(group::leaderLives)) {
-            return InstanceDecider.Attempt.RUNNING;
+    InstanceDecider.AttemptState state() {
+        if (mainProcess.map(Process::isAlive).orElseGet(group::hasLiveLeader)) {
+            return InstanceDecider.AttemptState.RUNNING;
         }
-        return group.members().isEmpty() ? InstanceDecider.Attempt.FAILED : InstanceDecider.Attempt.LEFT_BEHIND;
+        return group.members().isEmpty()
+                ? InstanceDecider.AttemptState.FAILED
+                : InstanceDecider.AttemptState.ORPHANS_REMAIN;
     }
 
-    boolean ranFor(Duration length, long now) {
-        return now - since >= length.toNanos();
+    boolean hasRunFor(Duration duration, long now) {
+        return now - startedAt >= duration.toNanos();
     }
 
-    /** One that another of them starts in this very moment isn't asked, and is killed later. */
-    void askToEnd(long now) {
-        askedToEnd = Optional.of(now);
+    /** Sends SIGTERM to all processes. One that is forked at the same moment is missed, and is killed later. */
+    void terminate(long now) {
+        sigtermSentAt = Optional.of(now);
         group.members().forEach(ProcessHandle::destroy);
     }
 
-    /** How long ago they were asked to end; empty when they weren't. */
-    Optional<Duration> askedAgo(long now) {
-        return askedToEnd.map(then -> Duration.ofNanos(now - then));
+    /** Returns the time since SIGTERM was sent, or empty if it was not sent. */
+    Optional<Duration> sinceSigterm(long now) {
+        return sigtermSentAt.map(sentAt -> Duration.ofNanos(now - sentAt));
     }
 
     /**
-     * Time that they have used together; empty when the first doesn't run.
+     * Returns the total CPU time of the processes, or empty if the main process is not running.
      *
      * @param all see {@link ProcessGroup#all}
      */
-    Optional<Duration> cpu(Map<Long, List<ProcessHandle>> all) {
-        if (!group.leaderLives()) {
+    Optional<Duration> cpuTime(Map<Long, List<ProcessHandle>> all) {
+        if (!group.hasLiveLeader()) {
             return Optional.empty();
         }
         return all.getOrDefault(group.leader(), List.of()).stream()
@@ -64,8 +68,8 @@ final class InstanceProcesses {
         group.members().forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** What the first process ended with, if that is known. */
+    /** Returns the exit status of the main process, if it is known. */
     Optional<Integer> exitStatus() {
-        return first.filter(process -> !process.isAlive()).map(Process::exitValue);
+        return mainProcess.filter(process -> !process.isAlive()).map(Process::exitValue);
     }
 }

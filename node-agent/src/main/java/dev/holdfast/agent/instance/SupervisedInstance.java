@@ -1,13 +1,13 @@
 package dev.holdfast.agent.instance;
 
 import dev.holdfast.agent.artifact.ArtifactException;
-import dev.holdfast.agent.instance.InstanceDecider.Attempt;
-import dev.holdfast.agent.instance.InstanceDecider.Situation;
-import dev.holdfast.agent.instance.InstanceFolder.Start;
+import dev.holdfast.agent.instance.InstanceDecider.AttemptState;
+import dev.holdfast.agent.instance.InstanceDecider.Input;
+import dev.holdfast.agent.instance.InstanceDirectory.StartRecord;
 import dev.holdfast.agent.process.ProcessGroup;
-import dev.holdfast.api.host.InstanceOrder;
 import dev.holdfast.api.host.InstanceReport;
 import dev.holdfast.api.host.InstanceReport.State;
+import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import java.io.IOException;
@@ -23,120 +23,128 @@ import java.util.concurrent.FutureTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Looks after one instance: each look takes one step towards what was ordered. Orders and looks come from several threads, and wait
- * for one another.
- */
+/** Supervises one instance. Each reconciliation takes one step toward the desired state. Thread-safe. */
 final class SupervisedInstance {
 
     private static final Logger log = LoggerFactory.getLogger(SupervisedInstance.class);
 
-    /** What ends a process that has run for so long isn't what ended those before it. */
-    private static final Duration STEADY = Duration.ofMinutes(1);
+    /**
+     * A process that has run this long did not fail for the same reason as its predecessors, so the backoff is reset.
+     */
+    private static final Duration BACKOFF_RESET_AFTER = Duration.ofMinutes(1);
 
-    private static final int MOST_QUOTED = 200;
+    private static final int MAX_QUOTED_LENGTH = 200;
 
-    private final InstanceFolder folder;
-    private final Means means;
-    private final Optional<InstanceOrder> order;
+    private final InstanceDirectory instanceDirectory;
+    private final InstanceContext context;
+    private final Optional<InstanceSpec> spec;
 
-    private Optional<Instant> endOrdered;
-    private boolean left;
+    private Optional<Instant> terminationRequestedAt;
+    private boolean detached;
     private Optional<Future<Path>> download = Optional.empty();
     private Optional<InstanceProcesses> processes;
     private int starts;
     private int failures;
-    private long restsUntil;
+    private long backoffUntil;
     private InstanceReport report;
 
-    /** Goes on from what the folder says. Processes that still run are found again. */
-    SupervisedInstance(InstanceFolder folder, Means means) throws IOException {
-        long now = means.nanoClock().getAsLong();
-        Optional<Start> last = folder.lastStart();
-        Optional<Start> running = last.filter(start -> start.processes().outlived(means.boot(), folder.output()));
-        this.folder = folder;
-        this.means = means;
-        this.order = folder.order();
-        this.endOrdered = folder.endOrdered();
+    /** Restores the state from the directory, and adopts processes that are still running. */
+    SupervisedInstance(InstanceDirectory instanceDirectory, InstanceContext context) throws IOException {
+        long now = context.nanoClock().getAsLong();
+        Optional<StartRecord> last = instanceDirectory.lastStart();
+        Optional<StartRecord> running =
+                last.filter(start -> start.processes().hasSurvivors(context.bootId(), instanceDirectory.output()));
+        this.instanceDirectory = instanceDirectory;
+        this.context = context;
+        this.spec = instanceDirectory.spec();
+        this.terminationRequestedAt = instanceDirectory.terminationRequestedAt();
         this.processes = running.map(start -> new InstanceProcesses(start.processes(), Optional.empty(), now));
-        this.starts = last.map(Start::number).orElse(0);
-        this.restsUntil = now;
+        this.starts = last.map(StartRecord::number).orElse(0);
+        this.backoffUntil = now;
         this.report = new InstanceReport(
-                folder.id(),
-                endOrdered.map(_ -> State.ENDING).orElse(running.isPresent() ? State.RUNNING : State.FETCHING),
-                endOrdered.or(() -> running.map(Start::at)).orElseGet(means.clock()::instant),
+                instanceDirectory.id(),
+                terminationRequestedAt
+                        .map(_ -> State.TERMINATING)
+                        .orElse(running.isPresent() ? State.RUNNING : State.FETCHING),
+                terminationRequestedAt.or(() -> running.map(StartRecord::at)).orElseGet(context.clock()::instant),
                 restarts(),
                 Optional.empty());
     }
 
-    /** Does what is to be done next, if anything is, without waiting for it. */
-    synchronized InstanceReport look() {
-        if (left || report.state() == State.ENDED) {
+    /** Starts the next step, if there is one, without waiting for it to complete. */
+    synchronized InstanceReport reconcile() {
+        if (detached || report.state() == State.TERMINATED) {
             return report;
         }
-        long now = means.nanoClock().getAsLong();
-        Optional<Path> artifact = order.map(InstanceOrder::artifact).flatMap(means.artifacts()::find);
-        Situation situation = new Situation(
-                endOrdered.isEmpty(),
-                attempt(),
+        long now = context.nanoClock().getAsLong();
+        Optional<Path> artifact = spec.map(InstanceSpec::artifact).flatMap(context.artifacts()::find);
+        Input input = new Input(
+                terminationRequestedAt.isEmpty(),
+                attemptState(),
                 artifact.isPresent(),
-                now - restsUntil >= 0,
-                processes.flatMap(running -> running.askedAgo(now)),
-                order.map(InstanceOrder::stopTimeout).orElse(Duration.ZERO));
-        switch (InstanceDecider.decide(situation)) {
+                now - backoffUntil >= 0,
+                processes.flatMap(running -> running.sinceSigterm(now)),
+                spec.map(InstanceSpec::stopTimeout).orElse(Duration.ZERO));
+        switch (InstanceDecider.decide(input)) {
             case NOTHING -> {}
             case FETCH -> fetch();
             case START -> start(artifact.orElseThrow());
-            case REST -> restAfterFailure(now);
-            case ASK_TO_END -> processes.ifPresent(running -> running.askToEnd(now));
+            case BACK_OFF -> backOffAfterFailure(now);
+            case TERMINATE -> processes.ifPresent(running -> running.terminate(now));
             case KILL -> processes.ifPresent(InstanceProcesses::kill);
-            case CLOSE -> {
+            case MARK_TERMINATED -> {
                 download.ifPresent(unfinished -> unfinished.cancel(true));
-                enter(State.ENDED, Optional.empty());
+                transitionTo(State.TERMINATED, Optional.empty());
             }
         }
         return report;
     }
 
-    /** Refuses an order that isn't the one by which the instance runs. */
-    synchronized void require(InstanceOrder same) {
-        if (endOrdered.isPresent()) {
-            throw new ProblemException(ProblemCode.STALE_ORDER, "Instance " + folder.id() + " was ended for good.");
-        }
-        if (!order.equals(Optional.of(same))) {
+    /** Rejects the spec if the instance was terminated or runs with a different one. */
+    synchronized void requireSpec(InstanceSpec requested) {
+        if (terminationRequestedAt.isPresent()) {
             throw new ProblemException(
-                    ProblemCode.ORDERED_OTHERWISE,
-                    "Instance " + folder.id() + " runs by another order. End it, and give the new one another name.");
+                    ProblemCode.STALE_COMMAND,
+                    "Instance " + instanceDirectory.id() + " was terminated and cannot be started again.");
+        }
+        if (!spec.equals(Optional.of(requested))) {
+            throw new ProblemException(
+                    ProblemCode.INSTANCE_SPEC_CONFLICT,
+                    "Instance " + instanceDirectory.id()
+                            + " runs with a different spec. Terminate it, and use a new ID.");
         }
     }
 
-    /** Has it end for good, which later looks see to. After a failure it may be wanted as before. */
-    synchronized void end() throws IOException {
-        if (endOrdered.isEmpty()) {
-            folder.keepEnd();
-            endOrdered = Optional.of(means.clock().instant());
-            enter(State.ENDING, Optional.empty());
+    /**
+     * Requests termination, which later reconciliations perform. If this method fails, the instance may remain active.
+     */
+    synchronized void terminate() throws IOException {
+        if (terminationRequestedAt.isEmpty()) {
+            instanceDirectory.markTerminated();
+            terminationRequestedAt = Optional.of(context.clock().instant());
+            transitionTo(State.TERMINATING, Optional.empty());
         }
     }
 
-    /** Does nothing any more. Its processes go on, and the next agent finds them. */
-    synchronized void leave() {
-        left = true;
+    /** Stops supervising. The processes keep running, and the next agent process adopts them. */
+    synchronized void detach() {
+        detached = true;
         download.ifPresent(unfinished -> unfinished.cancel(true));
     }
 
-    /** Time that its processes have used; empty when none runs. */
-    synchronized Optional<Duration> cpu(Map<Long, List<ProcessHandle>> all) {
-        return processes.flatMap(running -> running.cpu(all));
+    /** Returns the CPU time of its processes, or empty if none is running. */
+    synchronized Optional<Duration> cpuTime(Map<Long, List<ProcessHandle>> all) {
+        return processes.flatMap(running -> running.cpuTime(all));
     }
 
-    synchronized void askToEnd() {
-        processes.ifPresent(running -> running.askToEnd(means.nanoClock().getAsLong()));
+    synchronized void sendSigterm() {
+        processes.ifPresent(running -> running.terminate(context.nanoClock().getAsLong()));
     }
 
-    /** Whether any of its processes still does. */
-    synchronized boolean runs() {
-        return processes.filter(running -> running.state() != Attempt.FAILED).isPresent();
+    synchronized boolean hasProcesses() {
+        return processes
+                .filter(running -> running.state() != AttemptState.FAILED)
+                .isPresent();
     }
 
     synchronized void kill() {
@@ -147,116 +155,120 @@ final class SupervisedInstance {
         return report;
     }
 
-    InstanceFolder folder() {
-        return folder;
+    InstanceDirectory directory() {
+        return instanceDirectory;
     }
 
-    /** Whether it has ended, and was ordered to before that time. */
-    synchronized boolean endedBefore(Instant time) {
-        return report.state() == State.ENDED
-                && endOrdered.filter(ordered -> ordered.isBefore(time)).isPresent();
+    /** Returns whether it has terminated, and termination was requested before the given time. */
+    synchronized boolean wasTerminatedBefore(Instant time) {
+        return report.state() == State.TERMINATED
+                && terminationRequestedAt
+                        .filter(requestedAt -> requestedAt.isBefore(time))
+                        .isPresent();
     }
 
-    /** Whether it may need the artifact of that digest. */
-    boolean uses(String sha256) {
-        return order.filter(known -> known.artifact().sha256().equals(sha256)).isPresent();
+    /** Returns whether it may need the artifact with this digest. */
+    boolean usesArtifact(String sha256) {
+        return spec.filter(known -> known.artifact().sha256().equals(sha256)).isPresent();
     }
 
-    private Attempt attempt() {
+    private AttemptState attemptState() {
         return processes
                 .map(InstanceProcesses::state)
-                .or(() -> download.map(SupervisedInstance::state))
-                .orElse(Attempt.NONE);
+                .or(() -> download.map(SupervisedInstance::downloadState))
+                .orElse(AttemptState.NONE);
     }
 
-    private static Attempt state(Future<Path> download) {
+    private static AttemptState downloadState(Future<Path> download) {
         return switch (download.state()) {
-            case RUNNING -> Attempt.FETCHING;
-            case SUCCESS -> Attempt.NONE;
-            case FAILED, CANCELLED -> Attempt.FAILED;
+            case RUNNING -> AttemptState.FETCHING;
+            case SUCCESS -> AttemptState.NONE;
+            case FAILED, CANCELLED -> AttemptState.FAILED;
         };
     }
 
     private void fetch() {
         FutureTask<Path> task = new FutureTask<>(
-                () -> means.artifacts().fetch(order.orElseThrow().artifact()));
+                () -> context.artifacts().fetch(spec.orElseThrow().artifact()));
         download = Optional.of(task);
-        Thread.ofVirtual().name("download-" + folder.id()).start(task);
-        enter(State.FETCHING, report.detail());
+        Thread.ofVirtual().name("download-" + instanceDirectory.id()).start(task);
+        transitionTo(State.FETCHING, report.detail());
     }
 
     private void start(Path artifact) {
         if (download.isPresent()) {
             download = Optional.empty();
-            failures = 0; // They were the download's.
+            failures = 0; // These were download failures.
         }
         try {
-            Process process = means.launcher().prepare(folder, order.orElseThrow(), artifact);
-            // It becomes the command when it reads the line. If it can't be written down, there is none.
+            Process process = context.launcher().startSuspended(instanceDirectory, spec.orElseThrow(), artifact);
+            // The process executes the command when it reads the line, which is sent only after its PID is persisted.
             try (OutputStream input = process.getOutputStream()) {
-                ProcessGroup group = ProcessGroup.ledBy(process, means.boot());
-                folder.keep(new Start(starts + 1, means.clock().instant(), group));
+                ProcessGroup group = ProcessGroup.ledBy(process, context.bootId());
+                instanceDirectory.save(
+                        new StartRecord(starts + 1, context.clock().instant(), group));
                 input.write('\n');
                 processes = Optional.of(new InstanceProcesses(
-                        group, Optional.of(process), means.nanoClock().getAsLong()));
+                        group, Optional.of(process), context.nanoClock().getAsLong()));
             }
             if (starts > 0) {
-                means.restarts().increment();
+                context.restarts().increment();
             }
             starts++;
-            enter(State.RUNNING, Optional.empty());
+            transitionTo(State.RUNNING, Optional.empty());
         } catch (IOException e) {
-            rest(State.RESTARTING, "it can't be started: " + e.getMessage());
+            backOff(State.RESTARTING, "cannot start the process: " + e.getMessage());
         }
     }
 
-    private void restAfterFailure(long now) {
+    private void backOffAfterFailure(long now) {
         if (processes.isPresent()) {
-            failures = processes.get().ranFor(STEADY, now) ? 0 : failures;
-            String how = howItEnded(processes.get());
+            failures = processes.get().hasRunFor(BACKOFF_RESET_AFTER, now) ? 0 : failures;
+            String exit = describeExit(processes.get());
             processes = Optional.empty();
-            rest(State.RESTARTING, how);
+            backOff(State.RESTARTING, exit);
         } else {
-            String why = download.map(this::reason).orElse("");
+            String reason = download.map(this::describeFailure).orElse("");
             download = Optional.empty();
-            rest(State.FETCHING, why);
+            backOff(State.FETCHING, reason);
         }
     }
 
-    private String howItEnded(InstanceProcesses ended) {
-        String status = ended.exitStatus().map(code -> " with status " + code).orElse("");
+    private String describeExit(InstanceProcesses exited) {
+        String status = exited.exitStatus().map(code -> " with status " + code).orElse("");
         try {
-            List<String> last = folder.lastLines(1);
-            return "its process ended" + status
-                    + (last.isEmpty() ? "" : "; the last that it wrote: " + quoted(last.getFirst()));
+            List<String> last = instanceDirectory.lastLines(1);
+            return "process exited" + status + (last.isEmpty() ? "" : "; last output: " + truncate(last.getFirst()));
         } catch (IOException e) {
-            return "its process ended" + status + "; its output can't be read: " + e.getMessage();
+            return "process exited" + status + "; cannot read its output: " + e.getMessage();
         }
     }
 
-    private static String quoted(String line) {
-        return line.length() <= MOST_QUOTED ? line : line.substring(0, MOST_QUOTED) + "…";
+    private static String truncate(String line) {
+        return line.length() <= MAX_QUOTED_LENGTH ? line : line.substring(0, MAX_QUOTED_LENGTH) + "…";
     }
 
-    private String reason(Future<Path> failed) {
+    private String describeFailure(Future<Path> failed) {
         Throwable failure = failed.exceptionNow();
         if (!(failure instanceof ArtifactException)) {
-            log.error("an unexpected failure of the download for instance {}", folder.id(), failure);
+            log.error(
+                    "Unexpected error while downloading the artifact of instance {}", instanceDirectory.id(), failure);
         }
         return String.valueOf(failure.getMessage());
     }
 
-    private void rest(State state, String why) {
+    private void backOff(State state, String reason) {
         failures++;
-        Duration pause = InstanceDecider.pauseAfter(failures);
-        restsUntil = means.nanoClock().getAsLong() + pause.toNanos();
-        log.info("instance {}: {}; next attempt in {} s", folder.id(), why, pause.toSeconds());
-        enter(state, Optional.of(why));
+        Duration backoff = InstanceDecider.backoffAfter(failures);
+        backoffUntil = context.nanoClock().getAsLong() + backoff.toNanos();
+        log.info("Instance {}: {}; retrying in {} s", instanceDirectory.id(), reason, backoff.toSeconds());
+        transitionTo(state, Optional.of(reason));
     }
 
-    private void enter(State state, Optional<String> detail) {
-        Instant since = report.state() == state ? report.since() : means.clock().instant();
-        report = new InstanceReport(folder.id(), state, since, restarts(), detail);
+    private void transitionTo(State state, Optional<String> detail) {
+        Instant since =
+                report.state() == state ? report.since() : context.clock().instant();
+        report = new InstanceReport(instanceDirectory.id(), state, since, restarts(), detail);
     }
 
     private int restarts() {

@@ -1,4 +1,4 @@
-/** Instances of applications on this host: plain processes that are started, watched, started again and ended as ordered. */
+/** Runs application instances on this host as plain processes: starts, monitors, restarts and terminates them. */
 @NullMarked
 package dev.holdfast.agent.instance;
 

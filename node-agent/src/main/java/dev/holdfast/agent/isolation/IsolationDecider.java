@@ -4,62 +4,75 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides whether a primary goes on. To make another node the primary, {@code n - k + 1} of its {@code n} synchronous standbys
- * have to be detached from it first. So while {@code k} of them still answer, nobody else has been promoted.
+ * Decides whether a primary may keep serving. Before another node is promoted, {@code n - k + 1} of the primary's
+ * {@code n} synchronous standbys must be detached. So while {@code k} of them still reply, no other node has been
+ * promoted.
  */
 public final class IsolationDecider {
 
     private IsolationDecider() {}
 
-    /** What is to be done. */
+    /** The action to take. */
     public enum Step {
-        GO_ON,
-        /** The doubt is over. */
+        CONTINUE,
+        /** Mark the role as verified. */
         CONFIRM,
-        /** End the clients' sessions, and keep them out until the doubt is over. */
-        KEEP_CLIENTS_OUT,
+        /** Terminate client sessions, and block clients until the role is verified. */
+        BLOCK_CLIENTS,
         /** Stop the server. */
         FENCE
     }
 
     /**
-     * Decides.
+     * Returns the next step.
      *
-     * @param isolation how long both the control plane and the standbys may be silent
-     * @param confirmation how long after a freeze the first confirmation may take
+     * @param isolationTimeout how long both the control plane and the standbys may be unreachable
+     * @param confirmationTimeout how long after a pause the role may remain unverified before clients are blocked
      */
-    public static Step decide(PrimarySituation now, Duration isolation, Duration confirmation) {
-        if (now.required() < 1) {
-            // Commits wait for nobody, so there is nobody to have lost, and nobody whose silence would prove anything.
-            return now.awakeSince().isPresent() ? Step.CONFIRM : Step.GO_ON;
+    public static Step decide(
+            PrimaryConnectivity connectivity, Duration isolationTimeout, Duration confirmationTimeout) {
+        if (connectivity.required() < 1) {
+            // Commits wait for no standby, so there is no quorum to lose, and missing replies prove nothing.
+            return connectivity.sincePause().isPresent() ? Step.CONFIRM : Step.CONTINUE;
         }
-        if (now.awakeSince().isPresent()) {
-            return afterFreeze(now, now.awakeSince().get(), isolation, confirmation);
+        if (connectivity.sincePause().isPresent()) {
+            return decideAfterPause(
+                    connectivity, connectivity.sincePause().get(), isolationTimeout, confirmationTimeout);
         }
-        return isLost(now.controlHeard(), isolation) && isLost(now.quorumHeard(), isolation) ? Step.FENCE : Step.GO_ON;
+        return hasTimedOut(connectivity.sinceControlPlaneContact(), isolationTimeout)
+                        && hasTimedOut(connectivity.sinceQuorumReply(), isolationTimeout)
+                ? Step.FENCE
+                : Step.CONTINUE;
     }
 
-    /** Ages from before the freeze prove nothing, neither for nor against the node. */
-    private static Step afterFreeze(PrimarySituation now, Duration awake, Duration isolation, Duration confirmation) {
-        if (now.proven() || isYoungerThan(now.controlConfirmed(), awake)) {
+    /** Ignores contacts from before the pause, which neither confirm nor refute the role. */
+    private static Step decideAfterPause(
+            PrimaryConnectivity connectivity,
+            Duration sincePause,
+            Duration isolationTimeout,
+            Duration confirmationTimeout) {
+        if (connectivity.quorumConfirmed() || isYoungerThan(connectivity.sinceEpochConfirmed(), sincePause)) {
             return Step.CONFIRM;
         }
-        boolean controlSilent = !isYoungerThan(Optional.of(now.controlHeard()), awake);
-        if (controlSilent && isLost(awake, isolation)) {
+        boolean controlPlaneUnreachable =
+                !isYoungerThan(Optional.of(connectivity.sinceControlPlaneContact()), sincePause);
+        if (controlPlaneUnreachable && hasTimedOut(sincePause, isolationTimeout)) {
             return Step.FENCE;
         }
-        return !now.closed() && isLost(awake, confirmation) ? Step.KEEP_CLIENTS_OUT : Step.GO_ON;
+        return !connectivity.clientsBlocked() && hasTimedOut(sincePause, confirmationTimeout)
+                ? Step.BLOCK_CLIENTS
+                : Step.CONTINUE;
     }
 
-    private static boolean isYoungerThan(Optional<Duration> age, Duration limit) {
-        return age.filter(value -> value.compareTo(limit) < 0).isPresent();
+    private static boolean isYoungerThan(Optional<Duration> age, Duration timeout) {
+        return age.filter(value -> value.compareTo(timeout) < 0).isPresent();
     }
 
-    private static boolean isLost(Optional<Duration> age, Duration limit) {
-        return age.isEmpty() || isLost(age.get(), limit);
+    private static boolean hasTimedOut(Optional<Duration> age, Duration timeout) {
+        return age.isEmpty() || hasTimedOut(age.get(), timeout);
     }
 
-    private static boolean isLost(Duration age, Duration limit) {
-        return age.compareTo(limit) >= 0;
+    private static boolean hasTimedOut(Duration age, Duration timeout) {
+        return age.compareTo(timeout) >= 0;
     }
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When each standby was last heard, by the agent's own monotonic clock. A reply is known to be new because its time, which is
- * the standby's, differs from the one before. Immutable.
+ * Tracks when each standby last replied, by the agent's monotonic clock. A reply is new if its timestamp, which the
+ * standby sets, differs from the previous one. Immutable.
  */
 public final class StandbyReplies {
 
@@ -22,10 +22,10 @@ public final class StandbyReplies {
         this.byName = Map.copyOf(byName);
     }
 
-    private record Reply(String time, long heardAt) {}
+    private record Reply(String time, long receivedAt) {}
 
-    /** With what a look at the server showed; standbys that it doesn't show any more are remembered as they were. */
-    public StandbyReplies seeing(Map<String, String> replyTimes, long now) {
+    /** Returns a copy that includes these replies. Standbys that are no longer listed keep their last reply. */
+    public StandbyReplies withReplies(Map<String, String> replyTimes, long now) {
         Map<String, Reply> next = new HashMap<>(byName);
         replyTimes.forEach((name, time) -> {
             Reply before = next.get(name);
@@ -36,16 +36,16 @@ public final class StandbyReplies {
         return new StandbyReplies(next);
     }
 
-    /** How long ago the standby was heard; empty when it never was. */
-    public Optional<Duration> silence(String name, long now) {
-        return Optional.ofNullable(byName.get(name)).map(reply -> Duration.ofNanos(now - reply.heardAt()));
+    /** Returns the time since the standby's last reply, or empty if it has never replied. */
+    public Optional<Duration> sinceLastReply(String name, long now) {
+        return Optional.ofNullable(byName.get(name)).map(reply -> Duration.ofNanos(now - reply.receivedAt()));
     }
 
-    /** When the last moment was that {@code required} of the standbys had been heard since; empty when there was none. */
-    public Optional<Long> quorumHeardAt(int required, Collection<String> standbys) {
+    /** Returns the latest time since which {@code required} of the standbys have replied, or empty if there is none. */
+    public Optional<Long> lastQuorumReplyAt(int required, Collection<String> standbys) {
         List<Long> newestFirst = standbys.stream()
                 .flatMap(name -> Optional.ofNullable(byName.get(name)).stream())
-                .map(Reply::heardAt)
+                .map(Reply::receivedAt)
                 .sorted(Comparator.reverseOrder())
                 .toList();
         return required < 1 || newestFirst.size() < required

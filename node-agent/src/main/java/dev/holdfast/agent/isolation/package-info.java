@@ -1,4 +1,4 @@
-/** Whether a primary may still be one, decided from whom it has heard. */
+/** Decides from recent contacts whether a primary may keep its role. */
 @NullMarked
 package dev.holdfast.agent.isolation;
 

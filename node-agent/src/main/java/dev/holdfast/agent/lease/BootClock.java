@@ -8,32 +8,32 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The time since the machine was started, from {@code /proc/uptime}. It goes on while the machine is suspended, can't be set,
- * and is the same for every process: what one agent noted by it still counts for the next, and for a shell script.
+ * Reads the time since boot from {@code /proc/uptime}. This clock advances during suspend, cannot be set, and is the
+ * same for all processes, so a reading remains valid for the next agent process and for a shell script.
  */
 public final class BootClock {
 
     private static final Path UPTIME = Path.of("/proc/uptime");
 
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
-    /** To a hundredth of a second. */
-    public Duration reading() {
+    /** Returns the time since boot, with a resolution of 10 ms. */
+    public Duration now() {
         try {
             String uptime = Files.readString(UPTIME);
             BigDecimal seconds = new BigDecimal(uptime.substring(0, uptime.indexOf(' ')));
             return Duration.ofMillis(seconds.movePointRight(3).longValue());
         } catch (IOException e) {
-            throw new UncheckedIOException(UPTIME + " can't be read", e);
+            throw new UncheckedIOException("Cannot read " + UPTIME, e);
         }
     }
 
-    /** Another one after each start of the machine. */
-    public String boot() {
+    /** Returns an ID that changes with each boot. */
+    public String bootId() {
         try {
-            return Files.readString(BOOT).strip();
+            return Files.readString(BOOT_ID).strip();
         } catch (IOException e) {
-            throw new UncheckedIOException(BOOT + " can't be read", e);
+            throw new UncheckedIOException("Cannot read " + BOOT_ID, e);
         }
     }
 }

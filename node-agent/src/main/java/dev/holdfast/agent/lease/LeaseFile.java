@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Until when the server may run as the primary, for the agent that comes after this one and for the watchdog: the start of the
- * machine that it belongs to, and hundredths of a second since then. It need not outlive the machine, and isn't synced.
+ * Stores the expiry of the primary lease for the watchdog and the next agent process, as a boot ID and centiseconds
+ * since boot. The file need not survive a reboot, so it is not synced.
  */
 final class LeaseFile {
 
-    private static final int MILLIS_PER_HUNDREDTH = 10;
+    private static final int MILLIS_PER_CENTISECOND = 10;
 
     private final Path file;
 
@@ -25,25 +25,25 @@ final class LeaseFile {
         return file;
     }
 
-    /** Readers see the old lease or the new one. */
-    void write(String boot, Duration end) throws IOException {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(draft, boot + " " + end.toMillis() / MILLIS_PER_HUNDREDTH + "\n");
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    /** Replaces the file atomically. */
+    void write(String bootId, Duration expiry) throws IOException {
+        Path tempFile = file.resolveSibling(file.getFileName() + ".new");
+        Files.writeString(tempFile, bootId + " " + expiry.toMillis() / MILLIS_PER_CENTISECOND + "\n");
+        Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** The end of the lease; empty when there is none of this start of the machine. */
-    Optional<Duration> read(String boot) throws IOException {
+    /** Returns the expiry, or empty if there is no lease for this boot. */
+    Optional<Duration> read(String bootId) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        String[] words = Files.readString(file).strip().split(" ", -1);
+        String[] fields = Files.readString(file).strip().split(" ", -1);
         try {
-            return words.length == 2 && words[0].equals(boot)
-                    ? Optional.of(Duration.ofMillis(Long.parseLong(words[1]) * MILLIS_PER_HUNDREDTH))
+            return fields.length == 2 && fields[0].equals(bootId)
+                    ? Optional.of(Duration.ofMillis(Long.parseLong(fields[1]) * MILLIS_PER_CENTISECOND))
                     : Optional.empty();
         } catch (NumberFormatException e) {
-            return Optional.empty(); // Not one of ours: then there is no lease.
+            return Optional.empty(); // A malformed file means that there is no lease.
         }
     }
 

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process beside the agent that ends the server when its lease has run out, for an agent that was killed can't. It is a shell
- * script, needs nothing but what every system has, outlives the agent, and ends when the lease file is deleted, or the lease
- * is over and nothing runs.
+ * Runs a separate process that kills the server when its lease expires, in case the agent has been killed. The watchdog
+ * is a shell script that needs only standard tools and outlives the agent. It exits when the lease file is deleted, or
+ * when the lease has expired and no server process remains.
  */
 final class LeaseWatchdog {
 
@@ -22,63 +22,67 @@ final class LeaseWatchdog {
 
     private static final String SCRIPT = "lease-watchdog.sh";
 
-    private final Path folder;
+    private final Path directory;
     private final Path lease;
     private final Path data;
 
-    /** @param folder of the agent's record; the script, its process id and what it prints go there */
-    LeaseWatchdog(Path folder, Path lease, Path data) {
-        this.folder = folder;
+    /**
+     * Creates the watchdog without starting it.
+     *
+     * @param directory the agent's state directory, which receives the script, its PID file and its log
+     */
+    LeaseWatchdog(Path directory, Path lease, Path data) {
+        this.directory = directory;
         this.lease = lease;
         this.data = data;
     }
 
-    /** Returns when one runs; the lease file has to be there. */
-    void ensure() throws IOException {
-        if (running().isPresent()) {
+    /** Starts the watchdog unless it is running. The lease file must exist. */
+    void ensureRunning() throws IOException {
+        if (findProcess().isPresent()) {
             return;
         }
-        Path script = folder.resolve(SCRIPT);
-        DurableFile.write(script, text());
+        Path script = directory.resolve(SCRIPT);
+        DurableFile.write(script, readScript());
         Process started = new ProcessBuilder(
                         List.of("setsid", "sh", script.toString(), lease.toString(), data.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve("lease-watchdog.log").toFile()))
+                        directory.resolve("lease-watchdog.log").toFile()))
                 .start();
         DurableFile.write(pidFile(), Long.toString(started.pid()));
-        log.info("a watchdog, process {}, ends the server should its lease run out", started.pid());
+        log.info("Started the lease watchdog (PID {}), which stops the server if the lease expires", started.pid());
     }
 
-    private Optional<ProcessHandle> running() throws IOException {
+    private Optional<ProcessHandle> findProcess() throws IOException {
         if (!Files.exists(pidFile())) {
             return Optional.empty();
         }
         String pid = Files.readString(pidFile()).strip();
         return pid.isEmpty() || !pid.chars().allMatch(Character::isDigit)
                 ? Optional.empty()
-                : ProcessHandle.of(Long.parseLong(pid)).filter(this::isOurs);
+                : ProcessHandle.of(Long.parseLong(pid)).filter(this::isWatchdog);
     }
 
-    /** Its process id may have been given to another. A zombie has no command line. */
-    private boolean isOurs(ProcessHandle process) {
+    /** Checks the command line, because the PID may have been reused. A zombie has no command line. */
+    private boolean isWatchdog(ProcessHandle process) {
         try {
             return process.isAlive()
                     && Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
-                            .contains(folder.resolve(SCRIPT).toString());
+                            .contains(directory.resolve(SCRIPT).toString());
         } catch (IOException e) {
-            return false; // It has just ended.
+            return false; // The process has just exited.
         }
     }
 
     private Path pidFile() {
-        return folder.resolve("lease-watchdog.pid");
+        return directory.resolve("lease-watchdog.pid");
     }
 
-    private static String text() throws IOException {
+    private static String readScript() throws IOException {
         try (InputStream script = LeaseWatchdog.class.getResourceAsStream(SCRIPT)) {
             if (script == null) {
-                throw new IOException(SCRIPT + " is missing from the agent");
+                throw new IOException("Resource " + SCRIPT + " is missing from the agent's class path");
             }
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         }

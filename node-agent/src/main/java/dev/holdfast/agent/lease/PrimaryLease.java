@@ -8,16 +8,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How long the server may run as the primary. Granted to one instance of an agent, and counted on the clock of the machine, so
- * that it ends when it does, whether the agent is frozen, suspended, restarted or dead. Safe for use by several threads.
+ * Limits how long the server may run as the primary. A lease is granted to one agent process and measured by the boot
+ * clock, so it expires on time even if the agent is paused, suspended, restarted or dead. Thread-safe.
  */
 public final class PrimaryLease {
 
     /**
-     * So much earlier the agent begins to stop the server, that nothing of it runs when the lease is over. The watchdog, which
-     * is there for an agent that doesn't, kills it then.
+     * The agent starts to stop the server this long before expiry, so that no process remains when the lease expires.
+     * If the agent fails to do so, the watchdog kills the server at expiry.
      */
-    static final Duration STOP_AHEAD = Duration.ofMillis(300);
+    static final Duration STOP_MARGIN = Duration.ofMillis(300);
 
     private static final Logger log = LoggerFactory.getLogger(PrimaryLease.class);
 
@@ -26,77 +26,80 @@ public final class PrimaryLease {
     private final LeaseWatchdog watchdog;
     private final String instance;
     private final Duration startedAt;
-    private Optional<Duration> end;
+    private Optional<Duration> expiry;
 
     /**
-     * @param folder of the agent's record
+     * Loads the existing lease, if any.
+     *
+     * @param directory the agent's state directory
      * @param data the server's data directory
-     * @param instance another one after each start of the agent
+     * @param instance changes with each start of the agent
      */
-    public PrimaryLease(BootClock clock, Path folder, Path data, String instance) throws IOException {
+    public PrimaryLease(BootClock clock, Path directory, Path data, String instance) throws IOException {
         this.clock = clock;
-        this.file = new LeaseFile(folder.resolve("lease"));
-        this.watchdog = new LeaseWatchdog(folder, file.path(), data);
+        this.file = new LeaseFile(directory.resolve("lease"));
+        this.watchdog = new LeaseWatchdog(directory, file.path(), data);
         this.instance = instance;
-        this.startedAt = clock.reading();
-        this.end = file.read(clock.boot());
+        this.startedAt = clock.now();
+        this.expiry = file.read(clock.bootId());
     }
 
-    /** Of the agent. */
+    /** Returns the ID of this agent process. */
     public String instance() {
         return instance;
     }
 
-    /** Since the agent was started, suspension included: the clock by which leases are granted to it. */
+    /** Returns the time since the agent started, including suspend. Leases are granted on this clock. */
     public Duration uptime() {
-        return clock.reading().minus(startedAt);
+        return clock.now().minus(startedAt);
     }
 
     /**
-     * Takes a lease, which lasts no shorter than one that was taken before. It holds once this returns; a watchdog runs then.
+     * Acquires or extends the lease, and never shortens it. On return, the lease is in effect and the watchdog is
+     * running.
      *
-     * @param to the instance that it was granted to
-     * @param until by {@link #uptime}
+     * @param grantee the agent process that the lease was granted to
+     * @param until the expiry, as an {@link #uptime} value
      */
-    public synchronized void take(String to, Duration until) throws IOException {
-        if (!to.equals(instance)) {
-            throw new IOException("the lease was granted to an agent that has ended");
+    public synchronized void acquire(String grantee, Duration until) throws IOException {
+        if (!grantee.equals(instance)) {
+            throw new IOException("the lease was granted to a previous agent process");
         }
         Duration next = startedAt.plus(until);
-        if (next.compareTo(clock.reading()) <= 0) {
-            throw new IOException("the lease has run out before it came");
+        if (next.compareTo(clock.now()) <= 0) {
+            throw new IOException("the lease expired before it arrived");
         }
-        if (end.filter(now -> now.compareTo(next) >= 0).isEmpty()) {
-            file.write(clock.boot(), next);
-            end = Optional.of(next);
+        if (expiry.filter(current -> current.compareTo(next) >= 0).isEmpty()) {
+            file.write(clock.bootId(), next);
+            expiry = Optional.of(next);
         }
-        watchdog.ensure();
+        watchdog.ensureRunning();
     }
 
-    /** Sees to it that a watchdog runs, if a lease does. */
-    public synchronized void watch() throws IOException {
-        if (left().isPositive()) {
-            watchdog.ensure();
+    /** Starts the watchdog if a lease is in effect and the watchdog is not running. */
+    public synchronized void ensureWatchdog() throws IOException {
+        if (remaining().isPositive()) {
+            watchdog.ensureRunning();
         }
     }
 
-    /** There is no lease any more, and the watchdog ends. */
+    /** Releases the lease, which makes the watchdog exit. */
     public synchronized void release() throws IOException {
-        if (end.isPresent()) {
+        if (expiry.isPresent()) {
             file.delete();
-            end = Optional.empty();
-            log.info("no lease is needed any more");
+            expiry = Optional.empty();
+            log.info("Released the primary lease, which is no longer required");
         }
     }
 
-    /** How much is left, zero when it has run out or was never taken. */
-    public synchronized Duration left() {
-        Duration left = end.map(until -> until.minus(clock.reading())).orElse(Duration.ZERO);
-        return left.isNegative() ? Duration.ZERO : left;
+    /** Returns the remaining time, or zero if the lease has expired or was never acquired. */
+    public synchronized Duration remaining() {
+        Duration remaining = expiry.map(until -> until.minus(clock.now())).orElse(Duration.ZERO);
+        return remaining.isNegative() ? Duration.ZERO : remaining;
     }
 
-    /** Whether the server may run as the primary: long enough before the end it may not any more. */
-    public boolean runs() {
-        return left().compareTo(STOP_AHEAD) > 0;
+    /** Returns whether the server may run as the primary, which ends {@link #STOP_MARGIN} before expiry. */
+    public boolean isValid() {
+        return remaining().compareTo(STOP_MARGIN) > 0;
     }
 }

@@ -1,4 +1,4 @@
-/** A primary's lease: how long its server may run as the primary, counted and enforced on its own machine. */
+/** The primary lease, which limits how long a server may run as the primary. It is measured and enforced locally. */
 @NullMarked
 package dev.holdfast.agent.lease;
 

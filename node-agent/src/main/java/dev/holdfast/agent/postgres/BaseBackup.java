@@ -18,27 +18,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A copy of a running server by the low-level backup API, for where {@code pg_basebackup} isn't installed: files are read
- * over SQL while the server writes on, and made whole by replaying the log from the backup's start. That log isn't copied:
- * the standby's slot keeps it on the upstream, from which it streams. Nothing is synced here either; a server that starts
- * on data that weren't shut down syncs all of them first.
+ * Copies a running server with the low-level backup API, for installations without {@code pg_basebackup}. Files are
+ * read over SQL while the server keeps writing, and become consistent when WAL is replayed from the start of the
+ * backup. That WAL is not copied: the standby's slot retains it on the upstream, and the standby streams it. Nothing is
+ * synced either, because a server that starts after an unclean shutdown first syncs its whole data directory.
  */
 final class BaseBackup {
 
-    private static final int CHUNK = 4 * 1024 * 1024;
+    private static final int CHUNK_SIZE = 4 * 1024 * 1024;
 
-    private static final FileAttribute<?> FOLDER =
+    private static final FileAttribute<?> DIRECTORY_PERMISSIONS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    private static final FileAttribute<?> FILE =
+    private static final FileAttribute<?> FILE_PERMISSIONS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private static final int FIRST_VERSION_OF_BACKUP_START = 150_000;
 
-    private static final String CONTROL = "global/pg_control";
+    private static final String CONTROL_FILE = "global/pg_control";
 
-    /** Folders that a standby makes anew have to be there, empty. */
-    private static final String LIST = """
+    /** Directories whose contents a standby recreates must exist and be empty. */
+    private static final String LIST_FILES = """
             WITH RECURSIVE tree(path, isdir) AS (
                 SELECT name, (pg_stat_file(name, true)).isdir FROM pg_ls_dir('.', true, false) AS name
                 UNION ALL
@@ -62,59 +62,68 @@ final class BaseBackup {
         this.target = target;
     }
 
-    /** Copies the server to the folder, which is empty. Without success the folder is of no use. */
-    static void copy(Server upstream, Duration callLimit, Path target) throws PostgresException, InterruptedException {
-        try (Connection connection = upstream.connect(callLimit)) {
+    /** Copies the server to an empty directory. After a failure, the directory is unusable. */
+    static void copy(PostgresClient upstream, Duration callTimeout, Path target)
+            throws PostgresException, InterruptedException {
+        try (Connection connection = upstream.connect(callTimeout)) {
             new BaseBackup(connection, target).copy();
         } catch (SQLException | IOException e) {
-            throw new PostgresException("the data can't be copied: " + e.getMessage(), e);
+            throw new PostgresException("Base backup failed: " + e.getMessage(), e);
         }
     }
 
-    /** Copies of servers with tablespaces would need places for them, and can't share those of the original. */
-    static void refuseTablespaces(Server upstream, Duration callLimit) throws PostgresException {
-        if (upstream.ask(callLimit, "SELECT 1 FROM pg_tablespace WHERE spcname NOT IN ('pg_default', 'pg_global')")
+    /**
+     * Rejects an upstream with tablespaces. A copy would need its own locations for them, and cannot share those of the
+     * original.
+     */
+    static void requireNoTablespaces(PostgresClient upstream, Duration callTimeout) throws PostgresException {
+        if (upstream.queryValue(
+                        callTimeout, "SELECT 1 FROM pg_tablespace WHERE spcname NOT IN ('pg_default', 'pg_global')")
                 .isPresent()) {
             throw new PostgresException(
-                    "the upstream has tablespaces, and the agent copies no servers with them; stop the agent, clone"
-                            + " the upstream by hand with pg_basebackup --tablespace-mapping, and start the agent again");
+                    "Cannot clone an upstream that has tablespaces. Stop the agent, clone the upstream"
+                            + " manually with pg_basebackup --tablespace-mapping, and restart the agent");
         }
     }
 
     private void copy() throws SQLException, IOException, InterruptedException {
-        boolean current = connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_OF_BACKUP_START / 10_000;
-        // The first checkpoint is made at once: who waits for this copy has lost a standby.
-        run(current ? "SELECT pg_backup_start('holdfast', true)" : "SELECT pg_start_backup('holdfast', true, false)");
+        boolean hasBackupStart =
+                connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_OF_BACKUP_START / 10_000;
+        // Request a fast checkpoint, because the cluster lacks a standby until the copy is complete.
+        run(
+                hasBackupStart
+                        ? "SELECT pg_backup_start('holdfast', true)"
+                        : "SELECT pg_start_backup('holdfast', true, false)");
         for (Entry entry : list()) {
             if (Thread.interrupted()) {
-                throw new InterruptedException("the copy was called off");
+                throw new InterruptedException("The base backup was canceled");
             }
-            if (entry.isFolder()) {
-                Path folder = place(entry.path());
-                Files.createDirectory(folder, FOLDER);
-                DurableFile.giveToOwnerOf(target, folder);
-            } else if (!entry.path().equals(CONTROL)) {
+            if (entry.isDirectory()) {
+                Path directory = resolveInTarget(entry.path());
+                Files.createDirectory(directory, DIRECTORY_PERMISSIONS);
+                DurableFile.copyOwner(target, directory);
+            } else if (!entry.path().equals(CONTROL_FILE)) {
                 copyFile(entry.path());
             }
         }
-        copyFile(CONTROL); // Last: it must not be older than any page that was copied.
-        Path archiveStatus = place("pg_wal/archive_status");
-        Files.createDirectory(archiveStatus, FOLDER);
-        DurableFile.giveToOwnerOf(target, archiveStatus);
-        // Whether the log has been archived is no concern of a copy that streams it.
+        copyFile(CONTROL_FILE); // Copied last: it must not be older than any copied page.
+        Path archiveStatus = resolveInTarget("pg_wal/archive_status");
+        Files.createDirectory(archiveStatus, DIRECTORY_PERMISSIONS);
+        DurableFile.copyOwner(target, archiveStatus);
+        // Do not wait for archiving, because the copy streams its WAL.
         writeFile(
                 "backup_label",
-                current
+                hasBackupStart
                         ? "SELECT labelfile FROM pg_backup_stop(false)"
                         : "SELECT labelfile FROM pg_stop_backup(false, false)");
     }
 
-    private record Entry(String path, boolean isFolder) {}
+    private record Entry(String path, boolean isDirectory) {}
 
     private List<Entry> list() throws SQLException {
         List<Entry> entries = new ArrayList<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(LIST)) {
+                ResultSet rows = statement.executeQuery(LIST_FILES)) {
             while (rows.next()) {
                 entries.add(new Entry(rows.getString("path"), rows.getBoolean("isdir")));
             }
@@ -122,29 +131,29 @@ final class BaseBackup {
         return entries;
     }
 
-    /** Reads on until the end as it is then; a file that is gone meanwhile was dropped, and replay knows of that. */
+    /** Reads up to the file's current end. A file that has disappeared was dropped, which WAL replay handles. */
     private void copyFile(String path) throws SQLException, IOException {
-        Path file = place(path);
+        Path file = resolveInTarget(path);
         try (PreparedStatement read = connection.prepareStatement("SELECT pg_read_binary_file(?, ?, ?, true)")) {
-            Files.createFile(file, FILE);
+            Files.createFile(file, FILE_PERMISSIONS);
             try (OutputStream out = Files.newOutputStream(file)) {
                 long offset = 0;
-                int length = CHUNK;
-                while (length == CHUNK) {
-                    byte[] chunk = chunk(read, path, offset);
+                int length = CHUNK_SIZE;
+                while (length == CHUNK_SIZE) {
+                    byte[] chunk = readChunk(read, path, offset);
                     out.write(chunk);
                     length = chunk.length;
                     offset += length;
                 }
             }
         }
-        DurableFile.giveToOwnerOf(target, file);
+        DurableFile.copyOwner(target, file);
     }
 
-    private static byte[] chunk(PreparedStatement read, String path, long offset) throws SQLException {
+    private static byte[] readChunk(PreparedStatement read, String path, long offset) throws SQLException {
         read.setString(1, path);
         read.setLong(2, offset);
-        read.setLong(3, CHUNK);
+        read.setLong(3, CHUNK_SIZE);
         try (ResultSet row = read.executeQuery()) {
             byte[] content = row.next() ? row.getBytes(1) : null;
             return content == null ? new byte[0] : content;
@@ -155,10 +164,10 @@ final class BaseBackup {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();
-            Path file = place(path);
-            Files.createFile(file, FILE);
+            Path file = resolveInTarget(path);
+            Files.createFile(file, FILE_PERMISSIONS);
             Files.write(file, String.valueOf(row.getString(1)).getBytes(StandardCharsets.UTF_8));
-            DurableFile.giveToOwnerOf(target, file);
+            DurableFile.copyOwner(target, file);
         }
     }
 
@@ -168,11 +177,11 @@ final class BaseBackup {
         }
     }
 
-    private Path place(String path) throws IOException {
-        Path place = target.resolve(path).normalize();
-        if (!place.startsWith(target)) {
-            throw new IOException("the upstream names a file outside its data directory: " + path);
+    private Path resolveInTarget(String path) throws IOException {
+        Path resolved = target.resolve(path).normalize();
+        if (!resolved.startsWith(target)) {
+            throw new IOException("The upstream listed a file outside its data directory: " + path);
         }
-        return place;
+        return resolved;
     }
 }

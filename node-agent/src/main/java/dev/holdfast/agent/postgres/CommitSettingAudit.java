@@ -69,11 +69,12 @@ final class CommitSettingAudit {
 
     /** Records each weak value as drift. */
     void run() throws PostgresException {
-        try (Connection connection = local.sql().session(local.limits().call())) {
+        try (Connection connection =
+                local.sql().borrowConnection(local.timeouts().call())) {
             List<SessionDefault> current = sessionDefaults(connection);
             NavigableSet<String> weak = new TreeSet<>();
             current.forEach(setting -> weak.add(setting.description()));
-            Server.ask(connection, SERVER_VALUE).ifPresent(weak::add);
+            PostgresClient.queryValue(connection, SERVER_VALUE).ifPresent(weak::add);
             loadedValue(connection).ifPresent(weak::add);
             record(
                     "synchronous_commit is %s, so commits do not wait for a standby's flush. Set it to on, and reload",
@@ -94,14 +95,15 @@ final class CommitSettingAudit {
     }
 
     /**
-     * Returns the server's value as of its last reload, if that is weak. An idle session reads the files only at its next query,
-     * when they may have changed again, so a new session is asked: it inherits the postmaster's value.
+     * Returns the server's value as of its last reload, if that is weak. An idle session reads the files only at its
+     * next query, when they may have changed again, so this queries a new session, which inherits the postmaster's
+     * value.
      */
     private Optional<String> loadedValue(Connection pooled) throws SQLException {
-        Optional<String> reload = Server.ask(pooled, Server.LOADED);
+        Optional<String> reload = PostgresClient.queryValue(pooled, PostgresClient.CONF_LOAD_TIME);
         if (!reload.equals(lastReload)) {
-            try (Connection fresh = local.sql().connect(local.limits().call())) {
-                loadedValue = Server.ask(fresh, SERVER_VALUE);
+            try (Connection fresh = local.sql().connect(local.timeouts().call())) {
+                loadedValue = PostgresClient.queryValue(fresh, SERVER_VALUE);
             }
             lastReload = reload;
         }
@@ -111,7 +113,7 @@ final class CommitSettingAudit {
     /** A session keeps the default of its role and database for as long as it lasts, which in a pool can be days. */
     private NavigableSet<String> removedButInUse(Connection connection, List<SessionDefault> current)
             throws SQLException {
-        String now = Server.ask(connection, "SELECT now()::text").orElseThrow();
+        String now = PostgresClient.queryValue(connection, "SELECT now()::text").orElseThrow();
         for (SessionDefault setting : current) {
             Period known = defaults.get(setting);
             defaults.put(setting, new Period(known == null ? previousCheck : known.from(), Optional.empty()));
@@ -125,10 +127,10 @@ final class CommitSettingAudit {
             }
             String from = entry.getValue().from();
             String until = entry.getValue().until().orElse(now);
-            if (Server.ask(
+            if (PostgresClient.queryValue(
                             connection,
                             SESSION_STARTED_BETWEEN,
-                            Server.APPLICATION,
+                            PostgresClient.APPLICATION_NAME,
                             setting.role(),
                             setting.database(),
                             from,

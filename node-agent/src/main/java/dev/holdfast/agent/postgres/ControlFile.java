@@ -8,23 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What {@code pg_control} says about a server that doesn't run; {@code pg_controldata} isn't installed everywhere. The
- * members that are read have stood at the same places from version 12 on.
+ * The contents of {@code pg_control} of a stopped server. The file is parsed directly, because {@code pg_controldata}
+ * is not always installed. The offsets of these fields have not changed since PostgreSQL 12.
  *
- * @param systemIdentifier unsigned, as text
- * @param checkpoint where the record of the last checkpoint begins
+ * @param systemIdentifier an unsigned number, as text
+ * @param checkpoint the start of the last checkpoint record
  */
 record ControlFile(String systemIdentifier, State state, Lsn checkpoint, long timeline) {
 
-    private static final int STATE_AT = 16;
+    private static final int STATE_OFFSET = 16;
 
-    private static final int CHECKPOINT_AT = 32;
+    private static final int CHECKPOINT_OFFSET = 32;
 
-    private static final int TIMELINE_AT = 48;
+    private static final int TIMELINE_OFFSET = 48;
 
     private static final int LENGTH = 52;
 
-    /** How the server ended, in the order of PostgreSQL's numbers. */
+    /** The database state, in the order of PostgreSQL's numeric values. */
     enum State {
         STARTING,
         SHUT_DOWN,
@@ -34,12 +34,12 @@ record ControlFile(String systemIdentifier, State state, Lsn checkpoint, long ti
         IN_ARCHIVE_RECOVERY,
         IN_PRODUCTION;
 
-        /** Whether its last checkpoint is written, after which a server that stops changes nothing any more. */
+        /** Returns whether the shutdown checkpoint is written, after which a stopping server changes nothing. */
         boolean isShutDown() {
             return this == SHUT_DOWN || this == SHUT_DOWN_IN_RECOVERY;
         }
 
-        /** Whether it was a standby when it ended, or had begun to be one. */
+        /** Returns whether the server was a standby, or was becoming one, when it stopped. */
         boolean wasStandby() {
             return this == SHUT_DOWN_IN_RECOVERY || this == IN_ARCHIVE_RECOVERY;
         }
@@ -50,23 +50,23 @@ record ControlFile(String systemIdentifier, State state, Lsn checkpoint, long ti
         try {
             return parse(Files.readAllBytes(file));
         } catch (IOException e) {
-            throw new PostgresException(file + " can't be read: " + e.getMessage(), e);
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 
     static ControlFile parse(byte[] content) throws PostgresException {
         if (content.length < LENGTH) {
-            throw new PostgresException("pg_control is cut short");
+            throw new PostgresException("pg_control is truncated");
         }
         ByteBuffer fields = ByteBuffer.wrap(content).order(ByteOrder.nativeOrder());
-        int state = fields.getInt(STATE_AT);
+        int state = fields.getInt(STATE_OFFSET);
         if (state < 0 || state >= State.values().length) {
-            throw new PostgresException("pg_control has a state that isn't known: " + state);
+            throw new PostgresException("pg_control has an unknown state: " + state);
         }
         return new ControlFile(
                 Long.toUnsignedString(fields.getLong(0)),
                 State.values()[state],
-                new Lsn(fields.getLong(CHECKPOINT_AT)),
-                Integer.toUnsignedLong(fields.getInt(TIMELINE_AT)));
+                new Lsn(fields.getLong(CHECKPOINT_OFFSET)),
+                Integer.toUnsignedLong(fields.getInt(TIMELINE_OFFSET)));
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.agent.disk.FileTree;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.topology.NodeId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,121 +18,128 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files of a data directory that the agent reads and writes. Each change is durable when it returns. */
+/** Reads and writes files in a PostgreSQL data directory. Every change is durable when its method returns. */
 final class DataDirectory {
 
     private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
 
     private static final String STANDBY_SIGNAL = "standby.signal";
 
-    /** The user's own; a copy of another node's data doesn't replace them. */
-    static final List<String> OF_THE_USER = List.of(
+    /** Files that belong to the user. A copy of another node's data does not replace them. */
+    static final List<String> USER_CONFIGURATION_FILES = List.of(
             "postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf", "server.crt", "server.key");
 
-    /** Among the data, so that both change places in one step. */
+    /** Stored in the data directory, so that it is swapped atomically with the data. */
     private static final String CLONED_BY = "holdfast.cloned-by";
 
-    private static final int CLONED_BY_WORDS = 3;
+    private static final int CLONED_BY_FIELDS = 3;
 
     /** Base backups omit files with this prefix. */
     private static final String STORAGE_PROBE = "pgsql_tmp.holdfast.probe";
 
-    private final Path folder;
+    private final Path path;
     private final Path configuration;
 
-    DataDirectory(Path folder, Path configuration) {
-        this.folder = folder;
+    DataDirectory(Path path, Path configuration) {
+        this.path = path;
         this.configuration = configuration;
     }
 
-    Path folder() {
-        return folder;
+    Path path() {
+        return path;
     }
 
-    Path ownedSettingsFile() {
-        return configuration.resolve(OwnedSettings.FILE);
+    Path managedSettingsFile() {
+        return configuration.resolve(ManagedSettings.FILE);
     }
 
     boolean exists() {
-        return Files.exists(folder.resolve("PG_VERSION"));
+        return Files.exists(path.resolve("PG_VERSION"));
     }
 
     int majorVersion() throws PostgresException {
-        return attempt(
-                "read its version",
+        return perform(
+                "read PG_VERSION",
                 () -> Integer.parseInt(
-                        Files.readString(folder.resolve("PG_VERSION")).strip()));
+                        Files.readString(path.resolve("PG_VERSION")).strip()));
     }
 
-    ControlFile control() throws PostgresException {
-        return ControlFile.read(folder);
+    ControlFile readControlFile() throws PostgresException {
+        return ControlFile.read(path);
     }
 
     boolean hasStandbySignal() {
-        return Files.exists(folder.resolve(STANDBY_SIGNAL));
+        return Files.exists(path.resolve(STANDBY_SIGNAL));
     }
 
-    /** Whether some of the data are in other folders, to which there are links. */
+    /** Returns whether the directory links to tablespaces in other locations. */
     boolean hasTablespaces() throws PostgresException {
-        return attempt("look for tablespaces", () -> !FileTree.isAbsentOrEmpty(folder.resolve("pg_tblspc")));
+        return perform("list tablespaces", () -> !FileTree.isAbsentOrEmpty(path.resolve("pg_tblspc")));
     }
 
-    /** From here on, whoever starts the server starts a standby. */
-    void putStandbySignal() throws PostgresException {
-        attempt("put " + STANDBY_SIGNAL, () -> {
+    /** Ensures that the server starts as a standby, regardless of who starts it. */
+    void createStandbySignal() throws PostgresException {
+        perform("create " + STANDBY_SIGNAL, () -> {
             if (!hasStandbySignal()) {
-                DurableFile.write(folder.resolve(STANDBY_SIGNAL), "");
+                DurableFile.write(path.resolve(STANDBY_SIGNAL), "");
             }
-            return folder;
+            return path;
         });
     }
 
     void removeStandbySignal() throws PostgresException {
-        attempt("remove " + STANDBY_SIGNAL, () -> {
-            DurableFile.delete(folder.resolve(STANDBY_SIGNAL));
-            return folder;
+        perform("remove " + STANDBY_SIGNAL, () -> {
+            DurableFile.delete(path.resolve(STANDBY_SIGNAL));
+            return path;
         });
     }
 
-    /** Writes the agent's settings and entries; touches the user's files only to name ours in them, once. */
-    void configure(OwnedSettings settings, EngineSettings.Access access, EngineSettings.Network network, boolean closed)
+    /**
+     * Writes the managed settings and the {@code pg_hba.conf} block. Adds an include directive to
+     * {@code postgresql.conf} once.
+     */
+    void configure(
+            ManagedSettings settings,
+            EngineSettings.Credentials credentials,
+            EngineSettings.Network network,
+            boolean clientsBlocked)
             throws PostgresException {
-        attempt("write the agent's settings", () -> {
-            if (settings.receiving().isPresent()) {
-                writePasswords(settings.receiving().get().passwords());
+        perform("write the managed settings", () -> {
+            if (settings.upstreamConnection().isPresent()) {
+                writePasswordFile(settings.upstreamConnection().get().passwordFileContent());
             }
-            DurableFile.writeFor(folder, ownedSettingsFile(), settings.render());
+            DurableFile.writeOwnedBy(path, managedSettingsFile(), settings.render());
             Path main = configuration.resolve("postgresql.conf");
             String content = Files.readString(main);
-            if (content.lines().map(String::strip).noneMatch(OwnedSettings.INCLUDE::equals)) {
+            if (content.lines().map(String::strip).noneMatch(ManagedSettings.INCLUDE::equals)) {
                 DurableFile.edit(
                         main,
-                        content + "\n# Added by Holdfast's node-agent, once; its settings are in there.\n"
-                                + OwnedSettings.INCLUDE + "\n");
+                        content + "\n# Added by the Holdfast node-agent to include the settings that it manages.\n"
+                                + ManagedSettings.INCLUDE + "\n");
             }
             Path hba = configuration.resolve("pg_hba.conf");
             String entries = Files.readString(hba);
-            String wanted = HbaBlock.applied(
+            String desired = HbaBlock.applyTo(
                     entries,
-                    access.username(),
-                    access.tls().isRequired(),
+                    credentials.username(),
+                    credentials.tls().isRequired(),
                     network.replicationNetworks(),
                     network.hba(),
-                    closed);
-            if (!wanted.equals(entries)) {
-                DurableFile.edit(hba, wanted);
+                    clientsBlocked);
+            if (!desired.equals(entries)) {
+                DurableFile.edit(hba, desired);
             }
-            return folder;
+            return path;
         });
     }
 
     /** Writes and flushes a file in the data directory and in {@code pg_wal}, which may be on different file systems. */
     void probeStorage() throws IOException {
-        for (Path directory : List.of(folder, folder.resolve("pg_wal"))) {
+        for (Path directory : List.of(path, path.resolve("pg_wal"))) {
             Path file = directory.resolve(STORAGE_PROBE);
             try {
                 if (Files.notExists(file)) {
-                    DurableFile.writeFor(folder, file, "0");
+                    DurableFile.writeOwnedBy(path, file, "0");
                 }
             } catch (IOException e) {
                 // Without space or inodes for a new file, PostgreSQL may still commit by reusing WAL segments.
@@ -149,100 +156,106 @@ final class DataDirectory {
         }
     }
 
-    private void writePasswords(String wanted) throws IOException {
+    private void writePasswordFile(String desired) throws IOException {
         // Earlier versions used this name, which base backups include.
-        Files.deleteIfExists(folder.resolve("holdfast.pgpass"));
-        Path file = folder.resolve(OwnedSettings.PASSWORD_FILE);
-        if (!Files.exists(file) || !Files.readString(file).equals(wanted)) {
-            DurableFile.write(file, wanted);
+        Files.deleteIfExists(path.resolve("holdfast.pgpass"));
+        Path file = path.resolve(ManagedSettings.PASSWORD_FILE);
+        if (!Files.exists(file) || !Files.readString(file).equals(desired)) {
+            DurableFile.write(file, desired);
         }
     }
 
     /**
-     * Lets PostgreSQL's programs work on this copy with the configuration of the original. That may stand outside of the data,
-     * where not every version of {@code pg_rewind} finds it, and may name the original's folder as the one to work on.
+     * Configures this copy so that PostgreSQL's tools use the original's configuration. That may be outside the data
+     * directory, where some versions of {@code pg_rewind} do not find it, and may set {@code data_directory} to the
+     * original.
      */
     void configureAsCopy(Path originalConfiguration, Optional<String> restoreCommand) throws PostgresException {
-        attempt("write settings for the copy", () -> {
+        perform("write the settings of the copy", () -> {
             DurableFile.write(
-                    folder.resolve("postgresql.conf"),
-                    "include " + OwnedSettings.quoted(originalConfiguration.resolve("postgresql.conf") + "")
-                            + "\ndata_directory = " + OwnedSettings.quoted(folder + "") + "\nrestore_command = "
-                            + OwnedSettings.quoted(restoreCommand.orElse("")) + "\n");
-            return folder;
+                    path.resolve("postgresql.conf"),
+                    "include " + ManagedSettings.quoted(originalConfiguration.resolve("postgresql.conf") + "")
+                            + "\ndata_directory = " + ManagedSettings.quoted(path + "") + "\nrestore_command = "
+                            + ManagedSettings.quoted(restoreCommand.orElse("")) + "\n");
+            return path;
         });
     }
 
-    /** Whether the entries for clients keep everyone out but the agents. */
-    boolean isClosed() throws PostgresException {
-        return attempt(
-                "read who may connect",
-                () -> HbaBlock.isClosed(Files.readString(configuration.resolve("pg_hba.conf"))));
+    /** Returns whether {@code pg_hba.conf} rejects all connections except those of the agents. */
+    boolean areClientsBlocked() throws PostgresException {
+        return perform(
+                "read pg_hba.conf",
+                () -> HbaBlock.blocksClients(Files.readString(configuration.resolve("pg_hba.conf"))));
     }
 
-    /** Takes over the user's settings from another data directory of this node. */
-    void keepSettingsOf(Path other) throws PostgresException {
-        attempt("take over the settings of " + other, () -> {
-            for (String name : OF_THE_USER) {
+    /** Copies the user's configuration files from another data directory of this node. */
+    void copyUserConfigurationFrom(Path other) throws PostgresException {
+        perform("copy the configuration files from " + other, () -> {
+            for (String name : USER_CONFIGURATION_FILES) {
                 if (Files.exists(other.resolve(name))) {
-                    Files.copy(other.resolve(name), folder.resolve(name), StandardCopyOption.REPLACE_EXISTING);
-                    DurableFile.giveToOwnerOf(folder, folder.resolve(name));
-                    try (FileChannel copy = FileChannel.open(folder.resolve(name))) {
+                    Files.copy(other.resolve(name), path.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+                    DurableFile.copyOwner(path, path.resolve(name));
+                    try (FileChannel copy = FileChannel.open(path.resolve(name))) {
                         copy.force(true);
                     }
                 }
             }
-            return folder;
+            return path;
         });
     }
 
-    /** Whether the agent's settings on disk are these. */
-    boolean hasSettings(OwnedSettings settings) throws PostgresException {
-        Path file = ownedSettingsFile();
-        return attempt(
-                "read the agent's settings",
+    /** Returns whether the managed settings on disk equal these. */
+    boolean hasSettings(ManagedSettings settings) throws PostgresException {
+        Path file = managedSettingsFile();
+        return perform(
+                "read the managed settings",
                 () -> Files.exists(file) && Files.readString(file).equals(settings.render()));
     }
 
-    /** Whether the data are a copy on which no server has started yet: it starts in line with what it was made of. */
-    boolean isFreshCopy() {
-        return Files.exists(folder.resolve("backup_label"));
+    /** Returns whether this is a copy that has never been started, and so has not diverged from its source. */
+    boolean hasBackupLabel() {
+        return Files.exists(path.resolve("backup_label"));
     }
 
-    /** Notes which order made these data by a clone; without one, that none did. */
-    void markCloned(NodeId node, Optional<OrderNumber> by) throws PostgresException {
-        attempt("note who cloned it", () -> {
-            Path file = folder.resolve(CLONED_BY);
-            if (by.isPresent()) {
+    /** Records the fencing token of the command that cloned this directory. An empty token removes the record. */
+    void markCloned(NodeId node, Optional<FencingToken> token) throws PostgresException {
+        perform("update " + CLONED_BY, () -> {
+            Path file = path.resolve(CLONED_BY);
+            if (token.isPresent()) {
                 DurableFile.write(
-                        file, node + " " + by.get().epoch() + " " + by.get().step() + "\n");
+                        file,
+                        node + " " + token.get().epoch() + " " + token.get().step() + "\n");
             } else {
                 DurableFile.delete(file);
             }
-            return folder;
+            return path;
         });
     }
 
-    /** The order that made these data by a clone; empty for original ones, and for a copy that this node didn't make. */
-    Optional<OrderNumber> clonedBy(NodeId node) throws PostgresException {
-        Path file = folder.resolve(CLONED_BY);
-        return attempt("read " + file, () -> {
-            String[] words = Files.exists(file) ? Files.readString(file).strip().split(" ", -1) : new String[0];
-            return words.length == CLONED_BY_WORDS && words[0].equals(node.value())
-                    ? Optional.of(new OrderNumber(Long.parseLong(words[1]), Long.parseLong(words[2])))
+    /**
+     * Returns the fencing token of the command that cloned this directory. Empty for original data and for a copy that
+     * another node made.
+     */
+    Optional<FencingToken> clonedBy(NodeId node) throws PostgresException {
+        Path file = path.resolve(CLONED_BY);
+        return perform("read " + file, () -> {
+            String[] fields =
+                    Files.exists(file) ? Files.readString(file).strip().split(" ", -1) : new String[0];
+            return fields.length == CLONED_BY_FIELDS && fields[0].equals(node.value())
+                    ? Optional.of(new FencingToken(Long.parseLong(fields[1]), Long.parseLong(fields[2])))
                     : Optional.empty();
         });
     }
 
-    private interface FileWork<T> {
+    private interface FileOperation<T> {
         T run() throws IOException;
     }
 
-    private <T> T attempt(String what, FileWork<T> work) throws PostgresException {
+    private <T> T perform(String description, FileOperation<T> operation) throws PostgresException {
         try {
-            return work.run();
+            return operation.run();
         } catch (IOException | NumberFormatException e) {
-            throw new PostgresException(folder + ": can't " + what + ": " + e, e);
+            throw new PostgresException(path + ": cannot " + description + ": " + e, e);
         }
     }
 }

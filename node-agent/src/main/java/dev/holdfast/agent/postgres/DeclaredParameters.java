@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.replication.NodeParameters.Refused;
+import dev.holdfast.model.replication.NodeParameters.RejectedParameters;
 import dev.holdfast.model.replication.ServerParameters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,147 +18,177 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The parameters that the cluster declares for this node's server, kept over restarts of the agent: those that are wanted, and
- * those that a server was started with. The latter are gone back to when it can't be started with the former.
+ * Persists the parameters that the cluster declares for this server: the desired set, and the last set with which the
+ * server started. The agent reverts to the latter if the server cannot start with the former.
  */
 final class DeclaredParameters {
 
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
 
     private final Path file;
-    private final Map<String, String> ofTheAgent;
+    private final Map<String, String> agentParameters;
 
     DeclaredParameters(EngineSettings settings) {
-        this.file = settings.log().resolveSibling("parameters.json");
-        this.ofTheAgent = settings.parameters();
+        this.file = settings.logFile().resolveSibling("parameters.json");
+        this.agentParameters = settings.parameters();
     }
 
     /**
-     * All that is kept.
+     * The content of {@code parameters.json}.
      *
-     * @param refused what was taken back last; empty once others were wanted
-     * @param ceilings that the primary had when these data were cloned from it, without which a standby doesn't start; none
-     *     once parameters were wanted
-     * @param former what was wanted before, for as long as a server that runs may still have that
+     * @param rejected the set that was last rolled back; empty after another set was requested
+     * @param standbyMinimums the primary's values when this node was cloned, below which a standby does not start; cleared
+     *     when parameters are requested
+     * @param previous the previous desired set, for as long as a running server may still use it
      */
-    record Kept(
-            Map<String, String> wanted,
-            Map<String, String> proven,
-            Optional<Refused> refused,
-            Map<String, String> ceilings,
-            Optional<Map<String, String>> former) {
+    record StoredParameters(
+            Map<String, String> desired,
+            Map<String, String> lastKnownGood,
+            Optional<RejectedParameters> rejected,
+            Map<String, String> standbyMinimums,
+            Optional<Map<String, String>> previous) {
 
-        static final Kept NOTHING = new Kept(Map.of(), Map.of(), Optional.empty(), Map.of(), Optional.empty());
+        static final StoredParameters EMPTY =
+                new StoredParameters(Map.of(), Map.of(), Optional.empty(), Map.of(), Optional.empty());
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
-        Kept {
-            wanted = Map.copyOf(wanted);
-            proven = Map.copyOf(proven);
-            refused = requireNonNullElse(refused, Optional.empty());
-            ceilings = Map.copyOf(requireNonNullElse(ceilings, Map.of()));
-            former = requireNonNullElse(former, Optional.<Map<String, String>>empty())
+        @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field is passed as null.
+        StoredParameters {
+            desired = Map.copyOf(desired);
+            lastKnownGood = Map.copyOf(lastKnownGood);
+            rejected = requireNonNullElse(rejected, Optional.empty());
+            standbyMinimums = Map.copyOf(requireNonNullElse(standbyMinimums, Map.of()));
+            previous = requireNonNullElse(previous, Optional.<Map<String, String>>empty())
                     .map(Map::copyOf);
         }
 
-        /** Whether there is nothing to go back to. */
-        boolean holdsWhatWasProven() {
-            return wanted.equals(proven);
+        /** Returns whether there is nothing to revert. */
+        boolean matchesLastKnownGood() {
+            return desired.equals(lastKnownGood);
         }
 
-        /** Of what the server has, unless it needs a restart; empty while that is in doubt. */
+        /**
+         * Returns the digest of the server's parameters, ignoring pending restarts. Empty while a change is incomplete.
+         */
         String digest() {
-            return former.isPresent() ? "" : ServerParameters.digest(wanted);
+            return previous.isPresent() ? "" : ServerParameters.digest(desired);
         }
 
-        /** The names that the declaration has a say in. */
+        /** Returns the names of the parameters that the declaration controls. */
         Set<String> names() {
-            Set<String> names = new HashSet<>(wanted.keySet());
-            names.addAll(proven.keySet());
+            Set<String> names = new HashSet<>(desired.keySet());
+            names.addAll(lastKnownGood.keySet());
             return names;
         }
     }
 
-    Kept kept() throws PostgresException {
+    StoredParameters load() throws PostgresException {
         try {
-            return Files.exists(file) ? MAPPER.readValue(Files.readString(file), Kept.class) : Kept.NOTHING;
+            return Files.exists(file)
+                    ? MAPPER.readValue(Files.readString(file), StoredParameters.class)
+                    : StoredParameters.EMPTY;
         } catch (IOException | JacksonException e) {
-            throw new PostgresException(file + " can't be read: " + e.getMessage(), e);
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 
-    /** What is written into the configuration: the cluster's go before the agent's own. */
+    /**
+     * Returns the parameters to write to the configuration. The cluster's parameters take precedence over the agent's.
+     */
     Map<String, String> effective() throws PostgresException {
-        Map<String, String> all = new HashMap<>(ofTheAgent);
-        Kept now = kept();
-        all.putAll(now.wanted());
-        now.ceilings().forEach((name, value) -> all.merge(name, value, DeclaredParameters::higher));
+        Map<String, String> all = new HashMap<>(agentParameters);
+        StoredParameters stored = load();
+        all.putAll(stored.desired());
+        stored.standbyMinimums().forEach((name, value) -> all.merge(name, value, DeclaredParameters::max));
         return all;
     }
 
-    /** Comes before the change. What a server that runs has is in doubt until {@link #settle}. */
-    void want(Map<String, String> parameters) throws PostgresException {
-        Kept now = kept();
-        Map<String, String> former = now.former().orElse(now.wanted());
-        save(new Kept(parameters, now.proven(), Optional.empty(), Map.of(), Optional.of(former)));
+    /**
+     * Records the desired parameters before they are applied. The running server's values are unknown until
+     * {@link #completeChange}.
+     */
+    void beginChange(Map<String, String> parameters) throws PostgresException {
+        StoredParameters stored = load();
+        Map<String, String> previous = stored.previous().orElse(stored.desired());
+        save(new StoredParameters(
+                parameters, stored.lastKnownGood(), Optional.empty(), Map.of(), Optional.of(previous)));
     }
 
-    /** Wants again what was wanted before the change. */
-    void takeBack(Kept before) throws PostgresException {
-        Map<String, String> former = before.former().orElse(before.wanted());
-        save(new Kept(former, before.proven(), before.refused(), before.ceilings(), Optional.of(former)));
+    /** Restores the parameters that were desired before the change. */
+    void rollBack(StoredParameters before) throws PostgresException {
+        Map<String, String> previous = before.previous().orElse(before.desired());
+        save(new StoredParameters(
+                previous, before.lastKnownGood(), before.rejected(), before.standbyMinimums(), Optional.of(previous)));
     }
 
-    /** The server has read what is wanted, or will when it starts. */
-    void settle() throws PostgresException {
-        Kept now = kept();
-        save(new Kept(now.wanted(), now.proven(), now.refused(), now.ceilings(), Optional.empty()));
+    /** Records that the server has loaded the desired parameters, or will load them when it starts. */
+    void completeChange() throws PostgresException {
+        StoredParameters stored = load();
+        save(new StoredParameters(
+                stored.desired(),
+                stored.lastKnownGood(),
+                stored.rejected(),
+                stored.standbyMinimums(),
+                Optional.empty()));
     }
 
-    /** A copy of a server with these starts as its standby only if it has no less of them. */
-    void cloneFrom(Map<String, String> ceilingsOfPrimary) throws PostgresException {
-        Kept now = kept();
-        save(new Kept(now.wanted(), now.proven(), now.refused(), ceilingsOfPrimary, now.former()));
+    /**
+     * Records the primary's values, because its clone starts as a standby only with values that are at least as high.
+     */
+    void setStandbyMinimums(Map<String, String> primaryValues) throws PostgresException {
+        StoredParameters stored = load();
+        save(new StoredParameters(
+                stored.desired(), stored.lastKnownGood(), stored.rejected(), primaryValues, stored.previous()));
     }
 
-    private static String higher(String one, String other) {
+    private static String max(String one, String other) {
         try {
             return Long.parseLong(one.strip()) >= Long.parseLong(other.strip()) ? one : other;
         } catch (NumberFormatException e) {
-            return one; // Written in the agent's own settings in another way: PostgreSQL tells what is wrong with it.
+            return one; // The agent's value is not a plain number; PostgreSQL reports it if it is invalid.
         }
     }
 
-    /** The server runs with all that is wanted. */
-    void prove() throws PostgresException {
-        Kept now = kept();
-        if (!now.holdsWhatWasProven()) {
-            save(new Kept(now.wanted(), now.wanted(), now.refused(), now.ceilings(), now.former()));
+    /** Records that the server runs with all desired parameters. */
+    void markKnownGood() throws PostgresException {
+        StoredParameters stored = load();
+        if (!stored.matchesLastKnownGood()) {
+            save(new StoredParameters(
+                    stored.desired(),
+                    stored.desired(),
+                    stored.rejected(),
+                    stored.standbyMinimums(),
+                    stored.previous()));
         }
     }
 
-    /** Goes back to what a server was started with. */
-    void goBack(String reason) throws PostgresException {
-        Kept now = kept();
-        Refused refused = new Refused(ServerParameters.digest(now.wanted()), reason);
-        save(new Kept(now.proven(), now.proven(), Optional.of(refused), now.ceilings(), Optional.empty()));
+    /** Reverts to the parameters with which the server last started. */
+    void revertToLastKnownGood(String reason) throws PostgresException {
+        StoredParameters stored = load();
+        RejectedParameters rejected = new RejectedParameters(ServerParameters.digest(stored.desired()), reason);
+        save(new StoredParameters(
+                stored.lastKnownGood(),
+                stored.lastKnownGood(),
+                Optional.of(rejected),
+                stored.standbyMinimums(),
+                Optional.empty()));
     }
 
-    /** Notes that these were not even tried. */
-    void refuse(Map<String, String> parameters, String reason) throws PostgresException {
-        Kept now = kept();
-        save(new Kept(
-                now.wanted(),
-                now.proven(),
-                Optional.of(new Refused(ServerParameters.digest(parameters), reason)),
-                now.ceilings(),
-                now.former()));
+    /** Records that these parameters were rejected, without changing the desired ones. */
+    void markRejected(Map<String, String> parameters, String reason) throws PostgresException {
+        StoredParameters stored = load();
+        save(new StoredParameters(
+                stored.desired(),
+                stored.lastKnownGood(),
+                Optional.of(new RejectedParameters(ServerParameters.digest(parameters), reason)),
+                stored.standbyMinimums(),
+                stored.previous()));
     }
 
-    void save(Kept kept) throws PostgresException {
+    void save(StoredParameters stored) throws PostgresException {
         try {
-            DurableFile.write(file, MAPPER.writeValueAsString(kept));
+            DurableFile.write(file, MAPPER.writeValueAsString(stored));
         } catch (IOException e) {
-            throw new PostgresException(file + " can't be written: " + e.getMessage(), e);
+            throw new PostgresException("Cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 }

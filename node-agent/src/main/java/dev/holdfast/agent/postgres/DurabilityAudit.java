@@ -1,7 +1,7 @@
 package dev.holdfast.agent.postgres;
 
 import dev.holdfast.model.replication.SlotName;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.DnsLabel;
 import dev.holdfast.model.topology.NodeId;
 import java.sql.Connection;
@@ -36,32 +36,32 @@ final class DurabilityAudit {
     private record Sender(int pid, String name, String slot, String client) {
 
         /** PostgreSQL counts every connection with a listed name, in any letter case. */
-        boolean countsToward(Synchronous quorum) {
+        boolean countsToward(SyncQuorum quorum) {
             return quorum.standbys().stream().map(NodeId::value).anyMatch(name::equalsIgnoreCase);
         }
 
         /** A slot has at most one sender, so each name that uses its own slot belongs to one server. */
-        boolean isForeign(Synchronous quorum) {
+        boolean isForeign(SyncQuorum quorum) {
             boolean usesOwnSlot = name.matches(DnsLabel.PATTERN) && slot.equals(SlotName.of(new NodeId(name)));
-            boolean isClone = name.equals(Server.APPLICATION);
+            boolean isClone = name.equals(PostgresClient.APPLICATION_NAME);
             return !usesOwnSlot && (countsToward(quorum) || (slot.startsWith(SlotName.PREFIX) && !isClone));
         }
     }
 
     /** Records that the server, in either role, reports WAL as flushed that a power failure would lose. */
     void checkFsync() throws PostgresException {
-        if (local.sql().ask(local.limits().call(), "SHOW fsync").equals(Optional.of("off"))) {
+        if (local.sql().queryValue(local.timeouts().call(), "SHOW fsync").equals(Optional.of("off"))) {
             local.drift().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
         }
     }
 
     /** On a primary, records weakened settings, and terminates WAL senders that use the name or the slot of a standby. */
-    void run(Synchronous quorum) throws PostgresException {
-        if (!quorum.claimsNothing()) {
+    void run(SyncQuorum quorum) throws PostgresException {
+        if (!quorum.guaranteesNothing()) {
             commitSetting.run();
         }
         List<Sender> previous = suspects;
-        suspects = local.sql().with(local.limits().call(), DurabilityAudit::senders).stream()
+        suspects = local.sql().withConnection(local.timeouts().call(), DurabilityAudit::senders).stream()
                 .filter(sender -> sender.isForeign(quorum))
                 .toList();
         for (Sender sender : suspects) {
@@ -72,7 +72,7 @@ final class DurabilityAudit {
         }
     }
 
-    private void terminate(Sender sender, Synchronous quorum) throws PostgresException {
+    private void terminate(Sender sender, SyncQuorum quorum) throws PostgresException {
         local.drift()
                 .record(
                         "Terminated a replication connection from " + sender.client()
@@ -80,8 +80,8 @@ final class DurabilityAudit {
                                 + "\", slot \"" + sender.slot() + "\"). Give that client its own name and slot",
                         sender.countsToward(quorum));
         local.sql()
-                .ask(
-                        local.limits().call(),
+                .queryValue(
+                        local.timeouts().call(),
                         "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE pid = ?",
                         sender.pid());
     }

@@ -8,27 +8,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the agent knows of its server from its configuration.
+ * The settings of the local PostgreSQL server.
  *
- * @param node its name, also in {@code synchronous_standby_names}
+ * @param node its name, also used in {@code synchronous_standby_names}
  * @param data the data directory
- * @param configuration where {@code postgresql.conf} is; empty when in the data directory
- * @param programs where {@code postgres} is; empty for the newest that is installed
- * @param log takes what the server prints
- * @param restoreCommand brings log from the archive; empty when there is none
+ * @param configuration contains {@code postgresql.conf}; empty for the data directory
+ * @param binDir contains {@code postgres}; empty for the newest installed version
+ * @param logFile receives the server's output
+ * @param restoreCommand restores WAL from the archive; empty if there is no archive
  */
 public record EngineSettings(
         NodeId node,
         Path data,
         Optional<Path> configuration,
-        Optional<Path> programs,
+        Optional<Path> binDir,
         Optional<String> runAs,
-        Path log,
+        Path logFile,
         Network network,
-        Access access,
+        Credentials credentials,
         Map<String, String> parameters,
         Optional<String> restoreCommand,
-        Limits limits) {
+        Timeouts timeouts) {
 
     public EngineSettings {
         parameters = Map.copyOf(parameters);
@@ -43,30 +43,30 @@ public record EngineSettings(
         }
     }
 
-    /** The role, a superuser, by which the agents of a cluster ask one another's servers. */
-    public record Access(String username, String password, ReplicationTls tls) {
+    /** The superuser role with which the agents of a cluster connect to each other's servers. */
+    public record Credentials(String username, String password, ReplicationTls tls) {
 
-        /** Leaves the password out. */
+        /** Omits the password. */
         @Override
         public String toString() {
-            return "Access[username=" + username + "]";
+            return "Credentials[username=" + username + "]";
         }
     }
 
     /**
-     * How long things may take.
+     * Timeouts of server operations.
      *
-     * @param call an answer over SQL
-     * @param start until a started server answers, recovery included
-     * @param stop of a fast stop, until it becomes an immediate one
+     * @param call for one SQL query
+     * @param start until a started server accepts queries, including recovery
+     * @param stop after which a fast shutdown becomes an immediate one
      * @param stream until a standby streams from its upstream
-     * @param copy of all data
-     * @param promote until a promoted standby takes writes
+     * @param copy for copying all data
+     * @param promote until a promoted standby accepts writes
      */
-    public record Limits(
+    public record Timeouts(
             Duration call, Duration start, Duration stop, Duration stream, Duration copy, Duration promote) {}
 
-    Path configurationFolder() {
+    Path configurationDirectory() {
         return configuration.orElse(data);
     }
 }

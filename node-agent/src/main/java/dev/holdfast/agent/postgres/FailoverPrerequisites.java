@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Finds faults that do no harm while existing connections last, but would make the node fail its part in a failover.
- * {@link #check} is for one thread; {@link #obstacle} is thread-safe.
+ * {@link #check} is for one thread; {@link #blockedReason} is thread-safe.
  */
 final class FailoverPrerequisites {
 
@@ -19,7 +19,7 @@ final class FailoverPrerequisites {
     private static final String LOGIN_REJECTED = "28";
 
     /** After a syntax error or an unknown name, PostgreSQL applies none of the files. An invalid value affects only itself. */
-    private static final String FIRST_OBSTACLE = """
+    private static final String FIRST_BLOCKED_REASON = """
             SELECT obstacle FROM (
                 SELECT 1 AS rank, seqno, 'cannot reload its configuration: '
                     || concat_ws(': ', sourcefile || ':' || sourceline, name, error) AS obstacle
@@ -36,7 +36,7 @@ final class FailoverPrerequisites {
 
     private final LocalServer local;
     private Optional<Long> lastCheck = Optional.empty();
-    private volatile Optional<String> obstacle = Optional.empty();
+    private volatile Optional<String> blockedReason = Optional.empty();
 
     FailoverPrerequisites(LocalServer local) {
         this.local = local;
@@ -44,24 +44,24 @@ final class FailoverPrerequisites {
 
     /** Checks the running server, unless it was checked recently. */
     void check() throws PostgresException {
-        long now = local.patience().now();
+        long now = local.poller().now();
         if (lastCheck.filter(last -> now - last < INTERVAL.toNanos()).isPresent()) {
             return;
         }
         lastCheck = Optional.of(now);
         // A pooled session would hide a changed password, which replication uses too.
-        try (Connection connection = local.sql().connect(local.limits().call())) {
-            obstacle = Server.ask(connection, FIRST_OBSTACLE, SlotName.PREFIX);
+        try (Connection connection = local.sql().connect(local.timeouts().call())) {
+            blockedReason = PostgresClient.queryValue(connection, FIRST_BLOCKED_REASON, SlotName.PREFIX);
         } catch (SQLException e) {
             if (!String.valueOf(e.getSQLState()).startsWith(LOGIN_REJECTED)) {
                 throw new PostgresException("Cannot check the prerequisites of failover: " + e.getMessage(), e);
             }
-            obstacle = Optional.of("rejects new connections of its agent: " + e.getMessage());
+            blockedReason = Optional.of("rejects new connections of its agent: " + e.getMessage());
         }
     }
 
     /** Returns what the last check found, as a phrase that follows the node's name. */
-    Optional<String> obstacle() {
-        return obstacle;
+    Optional<String> blockedReason() {
+        return blockedReason;
     }
 }

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The agent's entries in {@code pg_hba.conf}: a marked block at the top, where the first match counts. Everything else in the
- * file is left as it is. Included files would be tidier, and exist from version 16 on only.
+ * Manages the agent's records in {@code pg_hba.conf}. They form a marked block at the top, because the first matching
+ * record applies. The rest of the file is unchanged. Include directives are not used, because they require PostgreSQL
+ * 16.
  */
 final class HbaBlock {
 
@@ -14,51 +15,56 @@ final class HbaBlock {
 
     private static final String END = "# END holdfast";
 
-    private static final String LOCAL_CLOSED = "local all all reject";
+    private static final String REJECT_LOCAL = "local all all reject";
 
-    private static final String CLOSED = "host all all all reject";
+    private static final String REJECT_HOSTS = "host all all all reject";
 
-    /** Marks the configured records, so that a final reject among them is not mistaken for {@link #CLOSED}. */
+    /** Marks the configured records, so that a final reject among them is not mistaken for {@link #REJECT_HOSTS}. */
     private static final String CLIENT_SUFFIX = " # holdfast.agent.postgres.hba";
 
     private HbaBlock() {}
 
-    /** Whether the file keeps everyone out but the agents. */
-    static boolean isClosed(String file) {
+    /** Returns whether the file rejects all connections except those of the agents. */
+    static boolean blocksClients(String file) {
         List<String> lines = file.lines().toList();
         return lines.contains(BEGIN)
                 && lines.subList(lines.indexOf(BEGIN), Math.max(lines.indexOf(BEGIN), lines.indexOf(END)))
-                        .contains(CLOSED);
+                        .contains(REJECT_HOSTS);
     }
 
     /**
-     * The file with the block as it is to be.
+     * Returns the file content with an updated block.
      *
      * @param role of the agents
      * @param tls whether the agents and standbys must use TLS
-     * @param networks from which other agents and standbys come, in the form of the file
-     * @param clients records for clients, which have no effect while the server is closed
-     * @param closed whether everyone else is kept out
+     * @param networks of the other agents and standbys, in {@code pg_hba.conf} syntax
+     * @param clients records for clients, which have no effect while clients are blocked
+     * @param clientsBlocked whether all other connections are rejected
      */
-    static String applied(
-            String file, String role, boolean tls, List<String> networks, List<String> clients, boolean closed) {
+    static String applyTo(
+            String file,
+            String role,
+            boolean tls,
+            List<String> networks,
+            List<String> clients,
+            boolean clientsBlocked) {
         List<String> block = new ArrayList<>();
         block.add(BEGIN);
         for (String network : concat(List.of("127.0.0.1/32", "::1/128"), networks)) {
             block.add(
                     (tls ? "hostssl" : "host") + " all,replication " + quoted(role) + " " + network + " scram-sha-256");
         }
-        if (closed) {
-            block.add(LOCAL_CLOSED);
-            block.add(CLOSED);
+        if (clientsBlocked) {
+            block.add(REJECT_LOCAL);
+            block.add(REJECT_HOSTS);
         }
         clients.forEach(client -> block.add(client + CLIENT_SUFFIX));
         block.add(END);
-        return block.stream().collect(Collectors.joining("\n", "", "\n")) + without(file);
+        return block.stream().collect(Collectors.joining("\n", "", "\n")) + removeBlock(file);
     }
 
-    private static String without(String file) {
-        List<String> kept = new ArrayList<>();
+    private static String removeBlock(String file) {
+        List<String> userLines = new ArrayList<>();
         boolean inside = false;
         for (String line : file.lines().toList()) {
             if (line.equals(BEGIN)) {
@@ -66,15 +72,15 @@ final class HbaBlock {
             } else if (inside && line.equals(END)) {
                 inside = false;
             } else if (!inside) {
-                kept.add(line);
+                userLines.add(line);
             }
         }
-        return kept.isEmpty() ? "" : String.join("\n", kept) + "\n";
+        return userLines.isEmpty() ? "" : String.join("\n", userLines) + "\n";
     }
 
-    private static List<String> concat(List<String> first, List<String> then) {
+    private static List<String> concat(List<String> first, List<String> second) {
         List<String> all = new ArrayList<>(first);
-        all.addAll(then);
+        all.addAll(second);
         return all;
     }
 

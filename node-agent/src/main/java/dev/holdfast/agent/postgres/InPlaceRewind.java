@@ -1,6 +1,6 @@
 package dev.holdfast.agent.postgres;
 
-import dev.holdfast.model.replication.DivergedTail;
+import dev.holdfast.model.replication.DivergedWal;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.SlotName;
 import dev.holdfast.model.topology.Endpoint;
@@ -24,34 +24,39 @@ final class InPlaceRewind {
 
     private final LocalServer local;
 
-    private final Programs programs;
+    private final PostgresBinaries binaries;
 
-    private final Replacement replacement;
+    private final DataDirectorySwap swap;
 
-    private final StandbyCopies copies;
+    private final DataDirectoryCopier copier;
 
-    InPlaceRewind(LocalServer local, Programs programs, Replacement replacement, StandbyCopies copies) {
+    InPlaceRewind(LocalServer local, PostgresBinaries binaries, DataDirectorySwap swap, DataDirectoryCopier copier) {
         this.local = local;
-        this.programs = programs;
-        this.replacement = replacement;
-        this.copies = copies;
+        this.binaries = binaries;
+        this.swap = swap;
+        this.copier = copier;
     }
 
     /** Returns whether {@code pg_rewind} is installed, and another standby has flushed the primary's WAL beyond the fork. */
-    boolean isSafe(Server primary, Lsn fork) throws PostgresException, InterruptedException {
+    boolean isSafe(PostgresClient primary, Lsn fork) throws PostgresException, InterruptedException {
         String ownSlot = SlotName.of(local.settings().node());
         String otherSlots =
                 "SELECT 1 FROM pg_replication_slots AS s LEFT JOIN pg_stat_replication AS r ON r.pid = s.active_pid"
                         + " WHERE starts_with(s.slot_name, '" + SlotName.PREFIX + "') AND s.slot_name <> ?";
         String caughtUp =
                 otherSlots + " AND r.state = 'streaming' AND r.application_name <> ? AND r.flush_lsn > ?::pg_lsn";
-        Duration call = local.limits().call();
-        return programs.has("pg_rewind")
-                && primary.ask(call, otherSlots, ownSlot).isPresent()
-                && local.patience()
+        Duration call = local.timeouts().call();
+        return binaries.has("pg_rewind")
+                && primary.queryValue(call, otherSlots, ownSlot).isPresent()
+                && local.poller()
                         .until(
                                 SECOND_COPY_TIMEOUT,
-                                () -> primary.ask(call, caughtUp, ownSlot, Server.APPLICATION, fork.toString())
+                                () -> primary.queryValue(
+                                                call,
+                                                caughtUp,
+                                                ownSlot,
+                                                PostgresClient.APPLICATION_NAME,
+                                                fork.toString())
                                         .isPresent());
     }
 
@@ -60,38 +65,38 @@ final class InPlaceRewind {
      *
      * @param diverged the WAL that the primary lacks
      */
-    Path saveDivergedWal(DivergedTail.Extent diverged, long segmentSize, Instant now)
+    Path saveDivergedWal(DivergedWal.Extent diverged, long segmentSize, Instant now)
             throws PostgresException, InterruptedException {
-        Path data = local.data().folder();
+        Path data = local.data().path();
         List<String> files = new ArrayList<>();
-        local.log()
+        local.wal()
                 .filesCovering(diverged.from(), diverged.end(), segmentSize)
                 .forEach(name -> files.add("pg_wal/" + name));
         // An earlier attempt saved the WAL before crash recovery could recycle any of it.
-        Optional<Path> earlier = replacement.kept().reversed().stream()
+        Optional<Path> earlier = swap.retainedDirectories().reversed().stream()
                 .findFirst()
-                .filter(kept -> Files.notExists(kept.resolve("PG_VERSION")))
-                .filter(kept -> !files.isEmpty() && Files.exists(kept.resolve(files.getLast())));
+                .filter(retained -> Files.notExists(retained.resolve("PG_VERSION")))
+                .filter(retained -> !files.isEmpty() && Files.exists(retained.resolve(files.getLast())));
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        for (String name : LateArchiving.unarchived(data)) {
+        for (String name : LeftoverWalArchiver.unarchived(data)) {
             files.addAll(List.of("pg_wal/" + name, "pg_wal/archive_status/" + name + ".ready"));
         }
-        files.addAll(DataDirectory.OF_THE_USER);
-        replacement.discardDraft();
-        programs.makeFolder(replacement.draft());
+        files.addAll(DataDirectory.USER_CONFIGURATION_FILES);
+        swap.discardStaging();
+        binaries.createDirectory(swap.stagingDirectory());
         List<String> command = new ArrayList<>(List.of(
-                "cp", "--parents", "--target-directory", replacement.draft().toString()));
+                "cp", "--parents", "--target-directory", swap.stagingDirectory().toString()));
         files.stream()
                 .distinct()
                 .filter(name -> Files.exists(data.resolve(name)))
                 .forEach(command::add);
-        programs.runIn(data, command, local.limits().copy());
-        programs.runPlain(
-                List.of("sync", "--file-system", replacement.draft().toString()),
-                local.limits().copy());
-        return replacement.keepDraft(now);
+        binaries.runIn(data, command, local.timeouts().copy());
+        binaries.runSystemCommand(
+                List.of("sync", "--file-system", swap.stagingDirectory().toString()),
+                local.timeouts().copy());
+        return swap.retainStaging(now);
     }
 
     /**
@@ -100,38 +105,42 @@ final class InPlaceRewind {
      * @param saved the result of {@link #saveDivergedWal}
      * @return the error; empty on success
      */
-    Optional<String> rewind(Endpoint upstream, Server primary, Path saved)
+    Optional<String> rewind(Endpoint upstream, PostgresClient primary, Path saved)
             throws PostgresException, InterruptedException {
         DataDirectory data = local.data();
         // If anyone starts it while standby.signal is missing, its commits wait forever.
-        OwnedSettings fenced = local.asStandby(Optional.empty());
+        ManagedSettings fenced = local.standbySettings(Optional.empty());
         local.configure(
-                local.settings().restoreCommand().map(fenced::restoringBy).orElse(fenced), false);
+                local.settings()
+                        .restoreCommand()
+                        .map(fenced::withRestoreCommand)
+                        .orElse(fenced),
+                false);
 
         if (local.settings()
                 .configuration()
-                .filter(directory -> !directory.equals(data.folder()))
+                .filter(directory -> !directory.equals(data.path()))
                 .isPresent()) {
             data.configureAsCopy(
-                    local.settings().configurationFolder(), local.settings().restoreCommand());
+                    local.settings().configurationDirectory(), local.settings().restoreCommand());
         }
-        copies.checkpoint(primary);
+        copier.checkpoint(primary);
         local.unusableData().set(Optional.of(saved));
         try {
-            copies.runRewind(data, upstream);
+            copier.runRewind(data, upstream);
             return Optional.empty();
         } catch (PostgresException e) {
-            data.putStandbySignal();
-            if (StandbyCopies.failedBeforeChanges(e)) {
+            data.createStandbySignal();
+            if (DataDirectoryCopier.failedBeforeChanges(e)) {
                 local.unusableData().clear();
             }
-            return Optional.of("it couldn't be rewound: " + e.getMessage());
+            return Optional.of("the rewind failed: " + e.getMessage());
         }
     }
 
     /** Kills a {@code pg_rewind} that has outlived its agent, because it would write into the directory that replaces its target. */
     void killOrphan() {
-        String target = "--target-pgdata=" + local.data().folder();
+        String target = "--target-pgdata=" + local.data().path();
         ProcessHandle.allProcesses()
                 .filter(process -> process.info()
                         .arguments()

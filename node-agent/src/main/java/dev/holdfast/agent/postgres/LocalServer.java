@@ -1,8 +1,8 @@
 package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.OrderNumber;
 import dev.holdfast.model.topology.Endpoint;
 import java.io.IOException;
 import java.sql.Connection;
@@ -14,64 +14,71 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The node's own server: its process, its settings, and what it says of itself. */
+/** The node's own PostgreSQL server: its process, its settings and its state. */
 final class LocalServer {
 
     private static final int LOG_LINES = 5;
 
-    /** An archive that is well takes one in less. The server serves meanwhile. */
-    private static final Duration ONE_FILE = Duration.ofSeconds(3);
+    /** A healthy archive stores one file in less time. The server keeps serving during the wait. */
+    private static final Duration ARCHIVER_TIMEOUT = Duration.ofSeconds(3);
 
     private static final String DUPLICATE_OBJECT = "42710";
 
     private final EngineSettings settings;
-    private final Programs programs;
-    private final Patience patience;
+    private final PostgresBinaries binaries;
+    private final Poller poller;
     private final DriftLog drift;
     private final DataDirectory data;
-    private final LogDirectory log;
+    private final WalDirectory wal;
     private final Postmaster postmaster;
     private final Endpoint address;
-    private final Server server;
-    private final Doorbell door;
+    private final PostgresClient client;
+    private final PostmasterProbe postmasterProbe;
     private final DeclaredParameters parameters;
     private final UnusableDataMarker unusableData;
-    private volatile String endKnownIn = "";
-    private volatile Optional<Configured> configured = Optional.empty();
-    private volatile Optional<String> slotLog = Optional.empty();
+    private volatile String endKnownForStart = "";
+    private volatile Optional<WrittenSettings> lastWritten = Optional.empty();
+    private volatile Optional<String> slotWalLimit = Optional.empty();
 
-    /** What was last written for the server to start with. */
-    private record Configured(OwnedSettings settings, boolean closed) {}
+    /** The settings that were last written to disk. */
+    private record WrittenSettings(ManagedSettings settings, boolean clientsBlocked) {}
 
-    /** @param onExit told, on some thread, of the end of the server */
-    LocalServer(EngineSettings settings, Programs programs, Patience patience, DriftLog drift, Runnable onExit) {
+    /**
+     * Creates the server without starting it.
+     *
+     * @param onExit called on an arbitrary thread when the server exits
+     */
+    LocalServer(EngineSettings settings, PostgresBinaries binaries, Poller poller, DriftLog drift, Runnable onExit) {
         this.settings = settings;
-        this.programs = programs;
-        this.patience = patience;
+        this.binaries = binaries;
+        this.poller = poller;
         this.drift = drift;
-        this.data = new DataDirectory(settings.data(), settings.configurationFolder());
-        this.log = new LogDirectory(settings.data());
-        this.postmaster = new Postmaster(settings, patience, onExit);
+        this.data = new DataDirectory(settings.data(), settings.configurationDirectory());
+        this.wal = new WalDirectory(settings.data());
+        this.postmaster = new Postmaster(settings, poller, onExit);
         this.parameters = new DeclaredParameters(settings);
         this.address = new Endpoint("127.0.0.1", settings.network().port());
         this.unusableData = new UnusableDataMarker(settings);
         // The certificate need not be valid for the loopback address.
-        this.server = new Server(
-                        address, settings.access().username(), settings.access().password(), ReplicationTls.DEFAULT)
-                .keepingSessions();
-        this.door = new Doorbell(address, patience::now);
+        this.client = new PostgresClient(
+                        address,
+                        settings.credentials().username(),
+                        settings.credentials().password(),
+                        ReplicationTls.DEFAULT)
+                .pooled();
+        this.postmasterProbe = new PostmasterProbe(address, poller::now);
     }
 
     EngineSettings settings() {
         return settings;
     }
 
-    EngineSettings.Limits limits() {
-        return settings.limits();
+    EngineSettings.Timeouts timeouts() {
+        return settings.timeouts();
     }
 
-    Patience patience() {
-        return patience;
+    Poller poller() {
+        return poller;
     }
 
     DriftLog drift() {
@@ -86,22 +93,22 @@ final class LocalServer {
         return unusableData;
     }
 
-    LogDirectory log() {
-        return log;
+    WalDirectory wal() {
+        return wal;
     }
 
-    /** For what is asked over SQL. */
-    Server sql() {
-        return server;
+    /** Returns the client for SQL queries. */
+    PostgresClient sql() {
+        return client;
     }
 
-    /** Another node's server, by the same role. */
-    Server at(Endpoint address) {
-        return new Server(
+    /** Returns a client for another node's server, with the same credentials. */
+    PostgresClient clientFor(Endpoint address) {
+        return new PostgresClient(
                 address,
-                settings.access().username(),
-                settings.access().password(),
-                settings.access().tls());
+                settings.credentials().username(),
+                settings.credentials().password(),
+                settings.credentials().tls());
     }
 
     boolean isRunning() {
@@ -116,9 +123,13 @@ final class LocalServer {
         return postmaster.isReady();
     }
 
-    /** Whether any process works in the data directory, also one that has outlived the first. */
+    /**
+     * Returns whether any server process is running in the data directory, including one that has outlived the
+     * postmaster.
+     */
     boolean hasProcesses() {
-        return postmaster.isRunning() || !ServerFamily.in(settings.data()).isEmpty();
+        return postmaster.isRunning()
+                || !PostgresProcesses.list(settings.data()).isEmpty();
     }
 
     void start() throws PostgresException, InterruptedException {
@@ -126,38 +137,39 @@ final class LocalServer {
             throw new PostgresException(
                     "The data directory is unusable, because a rewind or clone was interrupted. The node must be cloned");
         }
-        if (data.majorVersion() != programs.majorVersion()) {
-            throw new PostgresException("the data are of PostgreSQL " + data.majorVersion() + ", and the programs of "
-                    + programs.majorVersion());
+        if (data.majorVersion() != binaries.majorVersion()) {
+            throw new PostgresException(
+                    "The data directory is for PostgreSQL " + data.majorVersion() + ", but the binaries are version "
+                            + binaries.majorVersion() + ". Check holdfast.agent.postgres.bin-dir");
         }
         try {
-            postmaster.start(programs);
+            postmaster.start(binaries);
             awaitObservation();
         } catch (PostgresException e) {
-            startAsProven(e);
+            startWithLastKnownGood(e);
         }
-        parameters.prove();
+        parameters.markKnownGood();
     }
 
-    /** With the parameters that it was last started with, when others are wanted and it ended with them. */
-    private void startAsProven(PostgresException failure) throws PostgresException, InterruptedException {
-        DeclaredParameters.Kept before = parameters.kept();
-        if (before.holdsWhatWasProven() || postmaster.isRunning() || configured.isEmpty()) {
+    /** Retries with the last known good parameters, if the server exited during startup with different ones. */
+    private void startWithLastKnownGood(PostgresException failure) throws PostgresException, InterruptedException {
+        DeclaredParameters.StoredParameters before = parameters.load();
+        if (before.matchesLastKnownGood() || postmaster.isRunning() || lastWritten.isEmpty()) {
             throw failure;
         }
-        parameters.goBack(String.valueOf(failure.getMessage()));
+        parameters.revertToLastKnownGood(String.valueOf(failure.getMessage()));
         configure(
-                configured.get().settings().with(effectiveParameters()),
-                configured.get().closed());
+                lastWritten.get().settings().withParameters(effectiveParameters()),
+                lastWritten.get().clientsBlocked());
         try {
-            postmaster.start(programs);
+            postmaster.start(binaries);
             awaitObservation();
         } catch (PostgresException e) {
-            // They were not to blame.
+            // The parameters were not the cause.
             parameters.save(before);
             configure(
-                    configured.get().settings().with(effectiveParameters()),
-                    configured.get().closed());
+                    lastWritten.get().settings().withParameters(effectiveParameters()),
+                    lastWritten.get().clientsBlocked());
             failure.addSuppressed(e);
             throw failure;
         }
@@ -167,162 +179,167 @@ final class LocalServer {
         return parameters;
     }
 
-    /** Stops the server in good order. */
+    /** Waits for the archiver, and performs a fast shutdown. */
     void stop() throws PostgresException, InterruptedException {
         awaitArchiver();
-        stop(Postmaster.Manner.FAST);
+        stop(Postmaster.ShutdownMode.FAST);
     }
 
-    /** Stops a server whose archiver was waited for, or needn't be. */
-    void stop(Postmaster.Manner manner) throws PostgresException, InterruptedException {
-        postmaster.stop(manner);
+    /** Stops the server without waiting for the archiver. */
+    void stop(Postmaster.ShutdownMode shutdownMode) throws PostgresException, InterruptedException {
+        postmaster.stop(shutdownMode);
     }
 
-    /** Has the archiver begin no other file, and waits a little until it is done with the one that it is at. */
+    /** Tells the archiver to start no new file, and waits briefly for it to finish the current one. */
     void awaitArchiver() throws PostgresException, InterruptedException {
-        postmaster.restArchiver(ONE_FILE);
+        postmaster.pauseArchiver(ARCHIVER_TIMEOUT);
     }
 
-    /** Has the archiver begin no other file, so that it is done when the server is stopped soon. */
-    void restArchiver() throws PostgresException, InterruptedException {
-        postmaster.restArchiver(Duration.ZERO);
+    /** Tells the archiver to start no new file, so that it is idle when the server is stopped shortly afterward. */
+    void pauseArchiver() throws PostgresException, InterruptedException {
+        postmaster.pauseArchiver(Duration.ZERO);
     }
 
-    /** Ends a server that was told to stop and hasn't ended: by an order that was called off, or by somebody else. */
-    void endIfStopping() throws PostgresException, InterruptedException {
+    /** Completes a shutdown that a canceled command or an external tool has started. */
+    void finishStopping() throws PostgresException, InterruptedException {
         if (postmaster.isStopping()) {
-            postmaster.stop(Postmaster.Manner.FAST);
+            postmaster.stop(Postmaster.ShutdownMode.FAST);
         }
     }
 
-    void endAtOnce() throws PostgresException, InterruptedException {
-        postmaster.endAtOnce();
+    void kill() throws PostgresException, InterruptedException {
+        postmaster.kill();
     }
 
-    /** Throws when nobody gets in any more, however well the sessions are that stand already. */
-    void requireOpenDoor(Duration limit) throws PostgresException {
-        door.ring(limit);
+    /** Throws if the postmaster does not accept new connections, even if existing sessions work. */
+    void ping(Duration timeout) throws PostgresException {
+        postmasterProbe.ping(timeout);
     }
 
-    /** The same, as it was a moment ago if it was well then. */
-    void requireDoorOpenLately(Duration limit) throws PostgresException {
-        door.ringAgain(limit);
+    /** Like {@link #ping}, but reuses a recent success. */
+    void pingCached(Duration timeout) throws PostgresException {
+        postmasterProbe.pingCached(timeout);
     }
 
-    Observation observe() throws PostgresException {
-        return observe(limits().call());
+    ServerObservation observe() throws PostgresException {
+        return observe(timeouts().call());
     }
 
-    Observation observe(Duration limit) throws PostgresException {
-        return located(server.observe(limit));
+    ServerObservation observe(Duration timeout) throws PostgresException {
+        return withWalEnd(client.observe(timeout));
     }
 
     /**
-     * With the timeline on which a standby's log ends, which the server itself tells only while it receives; and knowing the
-     * end once it was known in this run of the server: it shows that it waits for more only from time to time.
+     * Adds the timeline on which a standby's WAL ends, which the server reports only while it is streaming. Also
+     * remembers until the next restart that the end of WAL is known, because the server shows only intermittently that
+     * it waits for more WAL.
      */
-    Observation located(Observation seen) throws PostgresException {
-        if (!seen.inRecovery() || seen.flushed().isEmpty()) {
-            return seen;
+    ServerObservation withWalEnd(ServerObservation observed) throws PostgresException {
+        if (!observed.inRecovery() || observed.flushed().isEmpty()) {
+            return observed;
         }
-        if (seen.endKnown()) {
-            endKnownIn = seen.startedAt();
+        if (observed.endKnown()) {
+            endKnownForStart = observed.startedAt();
         }
-        Lsn end = seen.flushed().get();
-        long timeline = log.timelineAt(end, seen.segmentSize()).orElse(seen.timeline());
-        return seen.with(timeline, endKnownIn.equals(seen.startedAt()));
+        Lsn end = observed.flushed().get();
+        long timeline = wal.timelineAt(end, observed.segmentSize()).orElse(observed.timeline());
+        return observed.withWalEnd(timeline, endKnownForStart.equals(observed.startedAt()));
     }
 
-    /** Writes something into the log, for which no commit waits, and returns where it ends. */
-    Lsn markLog() throws PostgresException {
-        return server.ask(limits().call(), "SELECT pg_logical_emit_message(false, 'holdfast', '')")
+    /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
+    Lsn writeWalMarker() throws PostgresException {
+        return client.queryValue(timeouts().call(), "SELECT pg_logical_emit_message(false, 'holdfast', '')")
                 .map(Lsn::parse)
-                .orElseThrow(() -> new PostgresException("PostgreSQL wrote nothing"));
+                .orElseThrow(() -> new PostgresException("pg_logical_emit_message returned no LSN"));
     }
 
-    /** Waits until the server answers; one that ends meanwhile, or has been told to, is a failure at once. */
-    Observation awaitObservation() throws PostgresException, InterruptedException {
+    /** Waits until the server accepts queries. Fails immediately if it exits or is shutting down. */
+    ServerObservation awaitObservation() throws PostgresException, InterruptedException {
         List<PostgresException> failures = new ArrayList<>();
-        return patience.find(limits().start(), () -> {
+        return poller.find(timeouts().start(), () -> {
                     if (!postmaster.isRunning()) {
-                        throw new PostgresException("PostgreSQL ended while it started; " + settings.log()
-                                + " ends with: " + new ServerLog(settings.log()).tail(LOG_LINES));
+                        throw new PostgresException("PostgreSQL exited during startup. Last lines of "
+                                + settings.logFile() + ": " + new ServerLog(settings.logFile()).tail(LOG_LINES));
                     }
                     if (postmaster.isStopping()) {
-                        throw new PostgresException("PostgreSQL is being stopped");
+                        throw new PostgresException("PostgreSQL is shutting down");
                     }
                     try {
                         return Optional.of(observe());
                     } catch (PostgresException e) {
-                        failures.clear(); // Only the last one tells anything.
+                        failures.clear(); // Only the last failure is reported.
                         failures.add(e);
                         return Optional.empty();
                     }
                 })
-                .orElseThrow(() -> new PostgresException("PostgreSQL doesn't answer", failures.getLast()));
+                .orElseThrow(() -> new PostgresException(
+                        "Timed out waiting for PostgreSQL to accept queries", failures.getLast()));
     }
 
-    /** Writes the settings and, when the server runs, waits until they are in force in all new sessions. */
-    void apply(OwnedSettings wanted, boolean closed) throws PostgresException, InterruptedException {
+    /** Writes the settings. If the server is running, waits until they are in effect for new sessions. */
+    void apply(ManagedSettings desired, boolean clientsBlocked) throws PostgresException, InterruptedException {
         if (!postmaster.isRunning()) {
-            configure(wanted, closed);
+            configure(desired, clientsBlocked);
             return;
         }
-        boolean inForce;
-        try (Connection connection = server.session(limits().call())) {
-            Optional<String> before = Server.ask(connection, Server.LOADED);
-            configure(wanted, closed);
-            Server.ask(connection, "SELECT pg_reload_conf()");
-            inForce = patience.until(limits().call(), () -> isInForceSince(before, wanted, connection));
+        boolean inEffect;
+        try (Connection connection = client.borrowConnection(timeouts().call())) {
+            Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
+            configure(desired, clientsBlocked);
+            PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
+            inEffect = poller.until(timeouts().call(), () -> isInEffectAfterReload(before, desired, connection));
         } catch (SQLException e) {
-            throw new PostgresException("PostgreSQL can't be told to read its settings: " + e.getMessage(), e);
+            throw new PostgresException("Cannot reload the PostgreSQL configuration: " + e.getMessage(), e);
         }
-        // The first process has read them when it tells a session to, and reads the entries for clients before it takes
-        // the next one.
-        requireOpenDoor(limits().call());
-        if (!inForce) {
+        // The postmaster has loaded the settings before it signals a session, and loads pg_hba.conf before it accepts
+        // the next connection.
+        ping(timeouts().call());
+        if (!inEffect) {
             throw new PostgresException("primary_conninfo or synchronous_standby_names is overridden after "
-                    + OwnedSettings.FILE + " is included, or the configuration has an error; see pg_file_settings");
+                    + ManagedSettings.FILE + " is included, or the configuration has an error; see pg_file_settings");
         }
     }
 
-    private static boolean isInForceSince(Optional<String> before, OwnedSettings wanted, Connection connection)
-            throws PostgresException {
+    private static boolean isInEffectAfterReload(
+            Optional<String> before, ManagedSettings desired, Connection connection) throws PostgresException {
         try {
-            return hasLoadedSince(before, connection) && isInForce(wanted, Server.observe(connection));
+            return hasReloadedSince(before, connection) && isInEffect(desired, PostgresClient.observe(connection));
         } catch (SQLException e) {
-            throw new PostgresException("PostgreSQL at its new settings: " + e.getMessage(), e);
+            throw new PostgresException("Cannot query PostgreSQL after the reload: " + e.getMessage(), e);
         }
     }
 
-    /** Whether the server has read its files since {@link Server#LOADED} was asked before. */
-    static boolean hasLoadedSince(Optional<String> before, Connection connection) throws PostgresException {
+    /**
+     * Returns whether the server has reloaded its configuration since {@link PostgresClient#CONF_LOAD_TIME} returned {@code before}.
+     */
+    static boolean hasReloadedSince(Optional<String> before, Connection connection) throws PostgresException {
         try {
-            return !Server.ask(connection, Server.LOADED).equals(before);
+            return !PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME)
+                    .equals(before);
         } catch (SQLException e) {
-            throw new PostgresException("PostgreSQL at its new settings: " + e.getMessage(), e);
+            throw new PostgresException("Cannot query PostgreSQL after the reload: " + e.getMessage(), e);
         }
     }
 
-    /** Whether the settings are both on disk and in force. */
-    boolean isApplied(OwnedSettings wanted, Observation seen) throws PostgresException {
-        return isInForce(wanted, seen) && data.hasSettings(wanted);
+    /** Returns whether the settings are both on disk and in effect. */
+    boolean isApplied(ManagedSettings desired, ServerObservation observed) throws PostgresException {
+        return isInEffect(desired, observed) && data.hasSettings(desired);
     }
 
-    private static boolean isInForce(OwnedSettings wanted, Observation seen) {
-        return seen.primaryConnection().equals(wanted.primaryConnection())
-                && wanted.synchronous()
-                        .filter(names -> !names.equals(seen.synchronousStandbyNames()))
+    private static boolean isInEffect(ManagedSettings desired, ServerObservation observed) {
+        return observed.primaryConninfo().equals(desired.primaryConninfo())
+                && desired.standbyNames()
+                        .filter(names -> !names.equals(observed.synchronousStandbyNames()))
                         .isEmpty();
     }
 
-    void configure(OwnedSettings wanted, boolean closed) throws PostgresException {
-        configure(data, wanted, closed);
+    void configure(ManagedSettings desired, boolean clientsBlocked) throws PostgresException {
+        configure(data, desired, clientsBlocked);
     }
 
-    void configure(DataDirectory directory, OwnedSettings wanted, boolean closed) throws PostgresException {
-        configured = Optional.of(new Configured(wanted, closed));
-        directory.configure(wanted, settings.access(), settings.network(), closed);
+    void configure(DataDirectory directory, ManagedSettings desired, boolean clientsBlocked) throws PostgresException {
+        lastWritten = Optional.of(new WrittenSettings(desired, clientsBlocked));
+        directory.configure(desired, settings.credentials(), settings.network(), clientsBlocked);
         removeOverrides(directory);
     }
 
@@ -339,44 +356,51 @@ final class LocalServer {
         }
     }
 
-    /** @param synchronous value of {@code synchronous_standby_names}; empty leaves the user's */
-    OwnedSettings asPrimary(Optional<String> synchronous) throws PostgresException {
-        return new OwnedSettings(
+    /**
+     * Returns the managed settings of a primary.
+     *
+     * @param synchronous the value of {@code synchronous_standby_names}; empty keeps the user's value
+     */
+    ManagedSettings primarySettings(Optional<String> synchronous) throws PostgresException {
+        return new ManagedSettings(
                 settings.network().listenAddresses(), effectiveParameters(), Optional.empty(), synchronous);
     }
 
     private Map<String, String> effectiveParameters() throws PostgresException {
-        if (slotLog.isEmpty()) {
-            slotLog = Optional.of(SlotLog.limit(settings.data()));
+        if (slotWalLimit.isEmpty()) {
+            slotWalLimit = Optional.of(SlotWalLimit.limit(settings.data()));
         }
         Map<String, String> effective = new HashMap<>(parameters.effective());
-        effective.putIfAbsent(SlotLog.SETTING, slotLog.get());
+        effective.putIfAbsent(SlotWalLimit.SETTING, slotWalLimit.get());
         return effective;
     }
 
-    OwnedSettings asStandby(Optional<Endpoint> upstream) throws PostgresException {
-        return new OwnedSettings(
+    ManagedSettings standbySettings(Optional<Endpoint> upstream) throws PostgresException {
+        return new ManagedSettings(
                 settings.network().listenAddresses(),
                 effectiveParameters(),
-                upstream.map(from -> new OwnedSettings.Receiving(
+                upstream.map(from -> new ManagedSettings.UpstreamConnection(
                         from,
                         settings.node(),
-                        settings.access().username(),
-                        settings.access().password(),
-                        settings.access().tls())),
-                Optional.of(OwnedSettings.NOBODY));
+                        settings.credentials().username(),
+                        settings.credentials().password(),
+                        settings.credentials().tls())),
+                Optional.of(ManagedSettings.UNSATISFIABLE_QUORUM));
     }
 
-    /** Makes the slot of a standby, unless it is there; one whose log is lost is made anew. Others may do the same at once. */
-    void makeSlot(Server at, String slot) throws PostgresException {
-        at.with(limits().call(), connection -> {
-            Server.ask(
+    /**
+     * Creates a standby's replication slot unless it exists. A slot whose WAL is lost is recreated. Tolerates
+     * concurrent creation.
+     */
+    void createSlot(PostgresClient target, String slot) throws PostgresException {
+        target.withConnection(timeouts().call(), connection -> {
+            PostgresClient.queryValue(
                     connection,
                     "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
                             + " WHERE slot_name = ? AND NOT active AND wal_status = 'lost'",
                     slot);
             try {
-                return Server.ask(
+                return PostgresClient.queryValue(
                         connection,
                         "SELECT pg_create_physical_replication_slot(?::name, true)"
                                 + " WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ?)",
@@ -384,49 +408,49 @@ final class LocalServer {
                         slot);
             } catch (SQLException e) {
                 if (DUPLICATE_OBJECT.equals(e.getSQLState())) {
-                    return Optional.empty(); // The standby was quicker.
+                    return Optional.empty(); // The standby created it first.
                 }
                 throw e;
             }
         });
     }
 
-    /** From now on, whoever starts the server starts a standby. */
+    /** Ensures that the server starts as a standby, regardless of who starts it. */
     void markAsStandby() throws PostgresException {
         if (data.exists()) {
-            data.putStandbySignal();
+            data.createStandbySignal();
         }
     }
 
-    /** Data that were a primary's and aren't marked as a standby's are never started as one: they may have diverged. */
+    /** Rejects the data of a primary, which must not be started as a standby because it may have diverged. */
     void requireStandby() throws PostgresException {
         if (!data.exists()) {
-            throw new PostgresException("there is no data directory yet");
+            throw new PostgresException("The data directory does not exist yet");
         }
-        if (isPrimaryByItsData()) {
-            throw new PostgresException("the server isn't a standby");
+        if (hasPrimaryData()) {
+            throw new PostgresException("The server is not a standby");
         }
     }
 
-    boolean isPrimaryByItsData() throws PostgresException {
-        boolean answers = postmaster.isRunning() && !postmaster.isStopping();
-        return answers
+    boolean hasPrimaryData() throws PostgresException {
+        boolean canQuery = postmaster.isRunning() && !postmaster.isStopping();
+        return canQuery
                 ? !observe().inRecovery()
-                : !data.hasStandbySignal() || !data.control().state().wasStandby();
+                : !data.hasStandbySignal() || !data.readControlFile().state().wasStandby();
     }
 
     void requireNoData() throws PostgresException {
         try {
             if (!FileTree.isAbsentOrEmpty(settings.data())) {
-                throw new PostgresException(settings.data() + " holds files, and is no data directory of PostgreSQL");
+                throw new PostgresException(settings.data() + " is not empty and is not a PostgreSQL data directory");
             }
         } catch (IOException e) {
-            throw new PostgresException(settings.data() + " can't be read: " + e.getMessage(), e);
+            throw new PostgresException("Cannot read " + settings.data() + ": " + e.getMessage(), e);
         }
     }
 
-    /** The order that made the present data by a clone; empty for original ones. */
-    Optional<OrderNumber> clonedBy() throws PostgresException {
+    /** Returns the fencing token of the command that cloned the current data, or empty for original data. */
+    Optional<FencingToken> clonedBy() throws PostgresException {
         return data.exists() ? data.clonedBy(settings.node()) : Optional.empty();
     }
 }

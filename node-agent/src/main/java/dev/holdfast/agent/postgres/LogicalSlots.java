@@ -25,7 +25,7 @@ final class LogicalSlots {
      */
     static void dropOrphans(LocalServer standby) throws PostgresException {
         standby.sql()
-                .ask(standby.limits().call(), """
+                .queryValue(standby.timeouts().call(), """
                         SELECT string_agg(slot_name, ', ') FROM (
                             SELECT slot_name, pg_drop_replication_slot(slot_name) FROM pg_replication_slots AS s
                             WHERE pg_is_in_recovery() AND slot_type = 'logical' AND NOT active

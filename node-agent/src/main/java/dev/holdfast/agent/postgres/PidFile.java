@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a server says of itself in {@code postmaster.pid}. One that was killed leaves the file behind. */
+/** Reads {@code postmaster.pid}. A server that was killed leaves a stale file behind. */
 final class PidFile {
 
-    /** From 0. */
+    /** Zero-based. */
     private static final int STATUS_LINE = 7;
 
     private final Path file;
@@ -17,13 +17,13 @@ final class PidFile {
         this.file = data.resolve("postmaster.pid");
     }
 
-    /** The id of its first process. */
-    Optional<Long> process() {
+    /** Returns the PID of the postmaster. */
+    Optional<Long> pid() {
         return line(0).filter(pid -> pid.chars().allMatch(Character::isDigit) && !pid.isEmpty())
                 .map(Long::parseLong);
     }
 
-    /** How far it is with starting or stopping. */
+    /** Returns the postmaster's status, such as {@code ready} or {@code stopping}. */
     Optional<String> status() {
         return line(STATUS_LINE);
     }
@@ -34,7 +34,7 @@ final class PidFile {
                     ? Files.readAllLines(file).stream().skip(number).findFirst().map(String::strip)
                     : Optional.empty();
         } catch (IOException e) {
-            return Optional.empty(); // It goes away with the server.
+            return Optional.empty(); // The server deletes the file when it stops.
         }
     }
 }

@@ -1,18 +1,18 @@
 package dev.holdfast.agent.postgres;
 
 import dev.holdfast.agent.disk.DurableFile;
-import dev.holdfast.agent.process.OrdinaryUser;
+import dev.holdfast.agent.process.UnprivilegedUser;
 import dev.holdfast.api.agent.AgentReport;
-import dev.holdfast.api.agent.CheckAnswer;
 import dev.holdfast.api.agent.CheckRequest;
-import dev.holdfast.api.agent.ReloadAnswer;
-import dev.holdfast.model.replication.DivergedTail;
+import dev.holdfast.api.agent.CheckResponse;
+import dev.holdfast.api.agent.ReloadResponse;
+import dev.holdfast.model.replication.DivergedWal;
 import dev.holdfast.model.replication.Drift;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.NodeParameters;
-import dev.holdfast.model.replication.OrderNumber;
-import dev.holdfast.model.replication.Position;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
 import java.io.IOException;
@@ -30,253 +30,263 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does to the node's server what orders ask. Every action may be repeated after a crash at any of its steps, and goes on from
- * what it finds. Actions are called one at a time; an interrupt ends one early. Looking ({@link #observe},
- * {@link #isRunning}) is safe at any time.
+ * Performs the operations that commands request on the node's server. Every action is idempotent: after a crash at any
+ * step, it continues from the state that it finds. Actions must be called one at a time, and an interrupt cancels them.
+ * Queries such as {@link #observe} and {@link #isRunning} are safe at any time.
  */
 public final class PostgresEngine {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresEngine.class);
 
-    /** Of who asks how the node is: it asks again soon. */
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    /** The timeout for state queries, which the caller repeats soon. */
+    private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(1);
 
     private final EngineSettings settings;
-    private final Programs programs;
+    private final PostgresBinaries binaries;
     private final InstantSource clock;
     private final LocalServer local;
-    private final Replacement replacement;
-    private final LostLog lostLog;
-    private final LateArchiving lateArchiving;
-    private final Following following;
-    private final CommitSettings commits;
-    private final Primacy primacy;
-    private final Stopping stopping;
-    private final Restarts restarts;
-    private final Configuring configuring;
-    private final CheckQuery checks;
+    private final DataDirectorySwap swap;
+    private final DivergedWalTracker divergedWal;
+    private final LeftoverWalArchiver walArchiver;
+    private final StandbySetup standbySetup;
+    private final SyncQuorumApplier quorumApplier;
+    private final Promoter promoter;
+    private final GracefulShutdown shutdown;
+    private final RestartTracker restartTracker;
+    private final ParameterApplier parameterApplier;
+    private final ConsistencyCheckExecutor checks;
     private final DurabilityAudit audit;
     private final FailoverPrerequisites prerequisites;
 
     private PostgresEngine(
-            EngineSettings settings, Programs programs, Patience patience, InstantSource clock, Runnable onChange) {
+            EngineSettings settings, PostgresBinaries binaries, Poller poller, InstantSource clock, Runnable onChange) {
         this.settings = settings;
-        this.programs = programs;
+        this.binaries = binaries;
         this.clock = clock;
-        this.local = new LocalServer(settings, programs, patience, new DriftLog(clock, patience::now), onChange);
+        this.local = new LocalServer(settings, binaries, poller, new DriftLog(clock, poller::now), onChange);
         this.audit = new DurabilityAudit(local);
         this.prerequisites = new FailoverPrerequisites(local);
 
-        this.replacement = new Replacement(settings.data());
-        this.lostLog = new LostLog(settings.log().resolveSibling("diverged-tail.json"), local);
-        this.lateArchiving = new LateArchiving(local, programs, replacement, clock);
-        StandbyCopies copies = new StandbyCopies(settings, programs, replacement);
-        this.following = new Following(
-                local, replacement, copies, new InPlaceRewind(local, programs, replacement, copies), lostLog, clock);
-        this.commits = new CommitSettings(
-                local, work -> Thread.ofVirtual().name("beside-commits").start(work));
-        this.primacy = new Primacy(local, commits, onChange);
-        this.stopping = new Stopping(local);
-        this.restarts = new Restarts(settings);
-        this.configuring = new Configuring(local, programs);
-        this.checks = new CheckQuery(local);
-    }
-
-    /** @param onChange told, on some thread, when the server has ended, or has become a primary */
-    public static PostgresEngine of(EngineSettings settings, Patience patience, InstantSource clock, Runnable onChange)
-            throws PostgresException {
-        Path folder = settings.programs()
-                .or(() -> installed())
-                .orElseThrow(() -> new PostgresException(
-                        "no PostgreSQL is installed in the usual places; set holdfast.agent.postgres.programs"));
-        Programs programs = new Programs(folder, new OrdinaryUser(settings.data(), settings.runAs()));
-        return new PostgresEngine(settings, programs, patience, clock, onChange);
+        this.swap = new DataDirectorySwap(settings.data());
+        this.divergedWal = new DivergedWalTracker(settings.logFile().resolveSibling("diverged-tail.json"), local);
+        this.walArchiver = new LeftoverWalArchiver(local, binaries, swap, clock);
+        DataDirectoryCopier copier = new DataDirectoryCopier(settings, binaries, swap);
+        this.standbySetup = new StandbySetup(
+                local, swap, copier, new InPlaceRewind(local, binaries, swap, copier), divergedWal, clock);
+        this.quorumApplier = new SyncQuorumApplier(
+                local, work -> Thread.ofVirtual().name("sync-quorum").start(work));
+        this.promoter = new Promoter(local, quorumApplier, onChange);
+        this.shutdown = new GracefulShutdown(local);
+        this.restartTracker = new RestartTracker(settings);
+        this.parameterApplier = new ParameterApplier(local, binaries);
+        this.checks = new ConsistencyCheckExecutor(local);
     }
 
     /**
-     * What an action did.
+     * Creates the engine.
      *
-     * @param kept where replaced data are; empty when none were replaced
+     * @param onChange called on an arbitrary thread when the server exits or becomes a primary
      */
-    public record Done(String detail, Optional<Path> kept) {
+    public static PostgresEngine of(EngineSettings settings, Poller poller, InstantSource clock, Runnable onChange)
+            throws PostgresException {
+        Path directory = settings.binDir()
+                .or(() -> findInstalledBinDir())
+                .orElseThrow(() -> new PostgresException(
+                        "PostgreSQL was not found in the standard locations; set holdfast.agent.postgres.bin-dir"));
+        PostgresBinaries binaries =
+                new PostgresBinaries(directory, new UnprivilegedUser(settings.data(), settings.runAs()));
+        return new PostgresEngine(settings, binaries, poller, clock, onChange);
+    }
 
-        static Done with(String detail) {
-            return new Done(detail, Optional.empty());
+    /**
+     * The result of an action.
+     *
+     * @param retainedDirectory the location of the replaced data; empty if none was replaced
+     */
+    public record ActionResult(String detail, Optional<Path> retainedDirectory) {
+
+        static ActionResult of(String detail) {
+            return new ActionResult(detail, Optional.empty());
         }
     }
 
-    /** Makes a new system and runs it as a primary whose commits wait for nobody. */
-    public Done create() throws PostgresException, InterruptedException {
+    /** Initializes a new database cluster, and runs it as a primary without synchronous standbys. */
+    public ActionResult create() throws PostgresException, InterruptedException {
         if (!local.data().exists()) {
             local.requireNoData();
-            programs.majorVersion();
-            replacement.discardDraft();
-            initialise(replacement.draft());
-            replacement.putDraftInPlace(now());
+            binaries.majorVersion();
+            swap.discardStaging();
+            runInitdb(swap.stagingDirectory());
+            swap.swapIn(now());
         }
         if (!local.isRunning()) {
-            primacy.begin();
+            promoter.startNewPrimary();
         }
-        return Done.with("a new database system was made");
+        return ActionResult.of("initialized a new database cluster");
     }
 
     /**
-     * Stops receiving, for good; returns when the position that the server has reached is known.
+     * Stops streaming persistently, and returns when the end of the server's WAL is known.
      *
-     * @param synchronous whom commits wait for once the server is promoted, if it is
+     * @param syncQuorum the quorum that commits wait for if the server is promoted
      */
-    public Done detach(Synchronous synchronous) throws PostgresException, InterruptedException {
-        following.detach(synchronous);
-        return Done.with("receives from nobody");
+    public ActionResult detach(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
+        standbySetup.detach(syncQuorum);
+        return ActionResult.of("detached from its upstream");
     }
 
-    /** Whether the server is a standby that receives from nobody, and won't after a restart. */
+    /** Returns whether the server is a standby without an upstream, and remains one after a restart. */
     public boolean isDetached() throws PostgresException {
-        return local.isRunning() && following.isDetached(observe());
+        return local.isRunning() && standbySetup.isDetached(observe());
     }
 
-    /** The same, of what was just seen. */
-    public boolean isDetached(Observation seen) throws PostgresException {
-        return following.isDetached(seen);
+    /** Like {@link #isDetached()}, for an existing observation. */
+    public boolean isDetached(ServerObservation observed) throws PostgresException {
+        return standbySetup.isDetached(observed);
     }
 
-    /** Readies a standby, which goes on receiving, to become the primary whose commits wait for these standbys. */
-    public Done prepare(Synchronous synchronous, Endpoint upstream) throws PostgresException, InterruptedException {
-        return primacy.prepare(synchronous, upstream);
+    /** Prepares a standby, which keeps streaming, for promotion with this quorum. */
+    public ActionResult prepare(SyncQuorum syncQuorum, Endpoint upstream)
+            throws PostgresException, InterruptedException {
+        return promoter.prepare(syncQuorum, upstream);
     }
 
-    public boolean isPrepared(Synchronous synchronous) throws PostgresException {
-        return local.isRunning() && Primacy.isPrepared(synchronous, observe());
+    public boolean isPrepared(SyncQuorum syncQuorum) throws PostgresException {
+        return local.isRunning() && Promoter.isPrepared(syncQuorum, observe());
     }
 
-    /** Lets a detached or prepared standby become the primary. Its commits wait for these standbys from the first on. */
-    public Done promote(Synchronous synchronous) throws PostgresException, InterruptedException {
-        return primacy.promote(synchronous);
+    /** Promotes a detached or prepared standby. The quorum applies from its first commit. */
+    public ActionResult promote(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
+        return promoter.promote(syncQuorum);
     }
 
-    /** Ends a promotion that was ordered and may still come about. */
-    public void callOffPromotion() throws PostgresException, InterruptedException {
-        primacy.callOffPromotion();
+    /** Cancels a requested promotion that may still complete. */
+    public void cancelPromotion() throws PostgresException, InterruptedException {
+        promoter.cancelPromotion();
     }
 
-    /** Makes the server a standby that streams from the upstream, by the least that it takes. */
-    public Done follow(Endpoint upstream, OrderNumber number) throws PostgresException, InterruptedException {
-        return following.follow(upstream, number);
+    /** Makes the server a streaming standby of the upstream, with the least invasive method. */
+    public ActionResult follow(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
+        return standbySetup.follow(upstream, token);
     }
 
-    /** Whether the server streams from there, and will after a restart. */
-    public boolean follows(Endpoint upstream) throws PostgresException {
-        return local.isRunning() && following.follows(upstream, observe());
+    /** Returns whether the server streams from the upstream, and continues to after a restart. */
+    public boolean isFollowing(Endpoint upstream) throws PostgresException {
+        return local.isRunning() && standbySetup.isFollowing(upstream, observe());
     }
 
-    /** Clones the upstream and streams from it; what was here is kept beside it. */
-    public Done reinitialise(Endpoint upstream, OrderNumber number) throws PostgresException, InterruptedException {
-        return following.reinitialise(upstream, number);
+    /** Clones the upstream and streams from it. The old data is retained next to the data directory. */
+    public ActionResult reinitialize(Endpoint upstream, FencingToken token)
+            throws PostgresException, InterruptedException {
+        return standbySetup.reinitialize(upstream, token);
     }
 
-    /** The ends of the logs that were replaced here by other histories, oldest first; the newest few. */
-    public List<DivergedTail> diverged() throws PostgresException {
-        return lostLog.newest();
+    /** Returns the most recent measurements of diverged WAL that was replaced on this node, oldest first. */
+    public List<DivergedWal> divergedWal() throws PostgresException {
+        return divergedWal.recent();
     }
 
-    /** The order that made the present data by a clone; empty for original ones. */
-    public Optional<OrderNumber> clonedBy() throws PostgresException {
+    /** Returns the fencing token of the command that cloned the current data, or empty for original data. */
+    public Optional<FencingToken> clonedBy() throws PostgresException {
         return local.clonedBy();
     }
 
     /**
-     * Stops a primary that has a successor, as {@link #fence} does. However long its checkpoint takes, it serves meanwhile.
+     * Stops a primary for a switchover, like {@link #fence}. It keeps serving for as long as its checkpoint takes.
      *
-     * @param lease what is left of it; empty for a server that needs none
+     * @param lease the remaining lease; empty if the server needs none
      */
-    public Done giveWay(Optional<Duration> lease) throws PostgresException, InterruptedException {
-        stopping.giveWay(lease);
-        return Done.with("stopped");
+    public ActionResult stepDown(Optional<Duration> lease) throws PostgresException, InterruptedException {
+        shutdown.stepDown(lease);
+        return ActionResult.of("stopped");
     }
 
-    /** Stops the server, its sessions with it. Whoever starts it again starts a standby that receives from nobody. */
-    public Done fence(boolean fast) throws PostgresException, InterruptedException {
-        stopping.fence(fast);
-        return Done.with("stopped");
+    /**
+     * Stops the server and its sessions. Its next start is as a standby without an upstream, regardless of who starts
+     * it.
+     */
+    public ActionResult fence(boolean fast) throws PostgresException, InterruptedException {
+        shutdown.fence(fast);
+        return ActionResult.of("stopped");
     }
 
-    /** Ends the server within moments and for certain, whatever else is being done to it. Safe at any time. */
-    public void endAtOnce() throws PostgresException, InterruptedException {
-        local.endAtOnce();
+    /** Kills the server promptly, regardless of any running action. Safe at any time. */
+    public void kill() throws PostgresException, InterruptedException {
+        local.kill();
     }
 
-    /** Stops the server in good order; it keeps its role. */
+    /** Shuts the server down cleanly, without changing its role. */
     public void shutDown() throws PostgresException, InterruptedException {
         local.stop();
     }
 
     /**
-     * Stops the server in good order to be restarted, unless it has been restarted for this id. Whoever starts it meanwhile
-     * starts a standby.
+     * Shuts the server down cleanly for a restart, unless it was already restarted for this ID. If it is started
+     * externally in the meantime, it starts as a standby.
      */
-    public void stopToRestart(String id) throws PostgresException, InterruptedException {
-        if (restartedFor().filter(id::equals).isPresent()) {
+    public void stopForRestart(String id) throws PostgresException, InterruptedException {
+        if (lastRestartId().filter(id::equals).isPresent()) {
             return;
         }
-        restarts.begin(id);
-        stopping.toRestart();
+        restartTracker.begin(id);
+        shutdown.stopForRestart();
     }
 
-    /** The id of the last restart, once a server runs that was started since. */
-    public Optional<String> restartedFor() throws PostgresException {
-        return restarts.done(local.isRunning());
+    /** Returns the ID of the last restart, if the running server was started after that restart began. */
+    public Optional<String> lastRestartId() throws PostgresException {
+        return restartTracker.lastCompleted(local.isRunning());
     }
 
     /**
-     * Has these parameters in the configuration, or fails and leaves it as it was.
+     * Applies the parameters. On failure, the configuration is unchanged.
      *
      * @param upstream of a standby
      */
-    public Done configure(Map<String, String> parameters, Optional<Endpoint> upstream)
+    public ActionResult configure(Map<String, String> parameters, Optional<Endpoint> upstream)
             throws PostgresException, InterruptedException {
-        return configuring.configure(parameters, upstream);
+        return parameterApplier.configure(parameters, upstream);
     }
 
     public boolean isConfigured(Map<String, String> parameters) throws PostgresException {
-        return configuring.isConfigured(parameters);
+        return parameterApplier.isConfigured(parameters);
     }
 
-    /** How the declared parameters stand; {@code seen} is empty when the server doesn't answer. */
-    public NodeParameters parameters(Optional<Observation> seen) throws PostgresException {
-        return configuring.state(seen);
+    /** Returns the status of the declared parameters. The observation is empty if the server does not respond. */
+    public NodeParameters parameters(Optional<ServerObservation> observed) throws PostgresException {
+        return parameterApplier.state(observed);
     }
 
-    /** Drops slots of standbys that are none any more; what streams by one is cut off. */
-    public Done dropSlots(Set<String> names) throws PostgresException, InterruptedException {
-        primacy.dropSlots(names);
-        return Done.with("dropped: " + String.join(", ", new TreeSet<>(names)));
+    /** Drops the replication slots of former standbys, and disconnects any client that uses them. */
+    public ActionResult dropSlots(Set<String> names) throws PostgresException, InterruptedException {
+        promoter.dropSlots(names);
+        return ActionResult.of("dropped: " + String.join(", ", new TreeSet<>(names)));
     }
 
-    /** Whether nothing of the server runs, and whoever starts it starts a standby that receives from nobody. */
+    /** Returns whether no server process is running, and the next start is as a standby without an upstream. */
     public boolean isFenced() throws PostgresException {
         return !local.hasProcesses()
                 && (!local.data().exists()
                         || (local.data().hasStandbySignal()
-                                && local.data().hasSettings(local.asStandby(Optional.empty()))));
+                                && local.data().hasSettings(local.standbySettings(Optional.empty()))));
     }
 
-    /** Runs the server as a standby of the upstream, or of nobody, and doesn't wait until it streams. */
-    public Done resumeStandby(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
-        local.endIfStopping();
+    /** Starts the server as a standby of the upstream, if any. Does not wait until it streams. */
+    public ActionResult resumeStandby(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
+        local.finishStopping();
         local.requireStandby();
-        local.apply(local.asStandby(upstream), false);
+        local.apply(local.standbySettings(upstream), false);
         local.start();
-        return Done.with("runs as a standby");
+        return ActionResult.of("running as a standby");
     }
 
     /**
-     * Runs the server as the primary that it was, and lets clients in when its synchronous standbys have all it has.
+     * Starts a primary again, and accepts clients when its synchronous standbys have all of its WAL.
      *
      * @throws PostgresException also if the server is stopped and its WAL ends before {@code minimumPosition}
      */
-    public Done resumePrimary(Optional<Synchronous> synchronous, Optional<Position> minimumPosition)
+    public ActionResult resumePrimary(Optional<SyncQuorum> syncQuorum, Optional<WalPosition> minimumPosition)
             throws PostgresException, InterruptedException {
-        return primacy.resume(synchronous, minimumPosition);
+        return promoter.resume(syncQuorum, minimumPosition);
     }
 
     /** Writes and flushes a small file beside the data and the WAL. Blocks for as long as storage does. Safe at any time. */
@@ -300,12 +310,12 @@ public final class PostgresEngine {
     /** Removes those overrides and reloads the running server. */
     public void removeSettingOverrides() throws PostgresException {
         local.removeOverrides(local.data());
-        local.sql().ask(settings.limits().call(), "SELECT pg_reload_conf()");
+        local.sql().queryValue(settings.timeouts().call(), "SELECT pg_reload_conf()");
     }
 
     /** Returns a fault that would make the node fail its part in a failover, as of the last {@link #auditServer}. */
-    public Optional<String> failoverObstacle() {
-        return prerequisites.obstacle();
+    public Optional<String> failoverBlockedReason() {
+        return prerequisites.blockedReason();
     }
 
     /** Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}. */
@@ -314,94 +324,107 @@ public final class PostgresEngine {
         prerequisites.check();
     }
 
-    /** Checks a primary for weakened commit settings and foreign WAL receivers. For one thread, beside any action. */
-    public void auditDurability(Synchronous quorum) throws PostgresException {
+    /**
+     * Checks a primary for weakened commit settings and foreign WAL receivers. Call it from one thread; it may run
+     * concurrently with any action.
+     */
+    public void auditDurability(SyncQuorum quorum) throws PostgresException {
         audit.run(quorum);
     }
 
-    /** Whether the server will be, after a restart or a reload, the primary whose commits wait for these standbys. */
-    public boolean isPrimaryOnDisk(Optional<Synchronous> synchronous) throws PostgresException {
-        return primacy.isOnDisk(synchronous);
+    /** Returns whether the files on disk configure a primary with this quorum, as after a restart or reload. */
+    public boolean isConfiguredAsPrimary(Optional<SyncQuorum> syncQuorum) throws PostgresException {
+        return promoter.isConfiguredAsPrimary(syncQuorum);
     }
 
-    /** Lets commits wait for these standbys. Returns when no commit waits for fewer. */
-    public Done synchronise(Synchronous synchronous) throws PostgresException, InterruptedException {
-        return primacy.synchronise(synchronous);
+    /** Applies the quorum, and returns when no commit can be acknowledged by fewer standbys. */
+    public ActionResult applyQuorum(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
+        return promoter.applyQuorum(syncQuorum);
     }
 
-    /** Whether it is certain that no commit waits for others. */
-    public boolean areInForce(Synchronous synchronous) throws PostgresException {
+    /** Returns whether all commits are known to wait for this quorum. */
+    public boolean isQuorumInEffect(SyncQuorum syncQuorum) throws PostgresException {
         return local.isRunning()
-                && commits.in(observe())
-                        .filter(known -> known.synchronous().equals(synchronous))
+                && quorumApplier
+                        .effectiveIn(observe())
+                        .filter(effective -> effective.quorum().equals(syncQuorum))
                         .isPresent();
     }
 
-    /** What is certain of a primary's synchronous replication; {@code flushed} is of the standbys that are given. */
-    public Optional<AgentReport.Sender> sender(Observation seen, Map<NodeId, Lsn> flushed) {
-        return commits.in(seen).map(known -> new AgentReport.Sender(known.synchronous(), known.since(), flushed));
+    /**
+     * Returns a primary's effective quorum with the given flush LSNs of its standbys, or empty if the quorum is
+     * unknown.
+     */
+    public Optional<AgentReport.Sender> sender(ServerObservation observed, Map<NodeId, Lsn> flushed) {
+        return quorumApplier
+                .effectiveIn(observed)
+                .map(effective -> new AgentReport.Sender(effective.quorum(), effective.since(), flushed));
     }
 
-    /** Writes a row with this number, for which the synchronous standbys are waited, and reads it back. */
-    public Done verify(OrderNumber number) throws PostgresException {
-        LedgerRow.write(local.sql(), settings.limits().call(), number);
-        return Done.with("a row was written, acknowledged and read back");
+    /** Writes a row with this fencing token, waits for the synchronous standbys, and reads the row back. */
+    public ActionResult verify(FencingToken token) throws PostgresException {
+        WriteVerifier.verify(local.sql(), settings.timeouts().call(), token);
+        return ActionResult.of("the test write was acknowledged and read back");
     }
 
-    public boolean hasLedgerRow(OrderNumber number) throws PostgresException {
-        return local.sql().with(settings.limits().call(), connection -> LedgerRow.isThere(connection, number));
+    public boolean hasLedgerRow(FencingToken token) throws PostgresException {
+        return local.sql()
+                .withConnection(settings.timeouts().call(), connection -> WriteVerifier.rowExists(connection, token));
     }
 
-    /** What a check returns here. Changes nothing, and may run beside any action. */
-    public CheckAnswer check(CheckRequest request) throws InterruptedException {
+    /** Runs a consistency check. Changes nothing, and may run concurrently with any action. */
+    public CheckResponse check(CheckRequest request) throws InterruptedException {
         try {
             if (request.after().isPresent()) {
-                checks.awaitApplied(request.after().get(), request.timeout());
-                return CheckAnswer.of(checks.result(request.check(), request.timeout()), Optional.empty());
+                checks.awaitReplay(request.after().get(), request.timeout());
+                return CheckResponse.of(checks.execute(request.check(), request.timeout()), Optional.empty());
             }
-            String result = checks.result(request.check(), request.timeout());
-            // Whatever the query saw was in the log before this.
-            return CheckAnswer.of(result, Optional.of(markLog()));
+            String result = checks.execute(request.check(), request.timeout());
+            // Everything that the query saw precedes this marker in the WAL.
+            return CheckResponse.of(result, Optional.of(writeWalMarker()));
         } catch (PostgresException e) {
-            return CheckAnswer.failed(String.valueOf(e.getMessage()));
+            return CheckResponse.failed(String.valueOf(e.getMessage()));
         }
     }
 
-    /** Has the server read its configuration files anew. Changes no file, and may run beside any action. */
-    public ReloadAnswer reload() throws InterruptedException {
+    /** Reloads the configuration files. Changes no file, and may run concurrently with any action. */
+    public ReloadResponse reload() throws InterruptedException {
         try {
-            return configuring.reload();
+            return parameterApplier.reload();
         } catch (PostgresException e) {
-            return ReloadAnswer.failed(String.valueOf(e.getMessage()));
+            return ReloadResponse.failed(String.valueOf(e.getMessage()));
         }
     }
 
-    /** Keeps clients out, and ends the sessions that they have; a wait for a standby is never answered. */
-    public void keepClientsOut(Optional<Synchronous> synchronous) throws PostgresException, InterruptedException {
-        primacy.keepClientsOut(synchronous);
+    /**
+     * Rejects new client connections and terminates existing sessions. Commits that wait for a standby are never
+     * acknowledged.
+     */
+    public void blockClients(Optional<SyncQuorum> syncQuorum) throws PostgresException, InterruptedException {
+        promoter.blockClients(syncQuorum);
     }
 
-    public void letClientsIn(Optional<Synchronous> synchronous) throws PostgresException, InterruptedException {
-        primacy.letClientsIn(synchronous);
+    public void unblockClients(Optional<SyncQuorum> syncQuorum) throws PostgresException, InterruptedException {
+        promoter.unblockClients(syncQuorum);
     }
 
-    public boolean keepsClientsOut() throws PostgresException {
-        return local.data().exists() && local.data().isClosed();
+    public boolean areClientsBlocked() throws PostgresException {
+        return local.data().exists() && local.data().areClientsBlocked();
     }
 
-    /** Writes something into the log, for which no commit waits, and returns where it ends. */
-    public Lsn markLog() throws PostgresException {
-        return local.markLog();
+    /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
+    public Lsn writeWalMarker() throws PostgresException {
+        return local.writeWalMarker();
     }
 
-    /** Runs a standby that doesn't run: as it is, or, where it may have diverged, as {@link #follow} does. */
-    public Done restoreStandby(Optional<Endpoint> upstream, OrderNumber number)
+    /** Starts a stopped standby: directly, or like {@link #follow} if it may have diverged. */
+    public ActionResult restoreStandby(Optional<Endpoint> upstream, FencingToken token)
             throws PostgresException, InterruptedException {
-        boolean asItIs = !local.unusableData().isSet() && local.data().exists() && !local.isPrimaryByItsData();
-        return asItIs || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), number);
+        boolean canStartDirectly = !local.unusableData().isSet() && local.data().exists() && !local.hasPrimaryData();
+        return canStartDirectly || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), token);
     }
 
-    /** From now on, whoever starts the server starts a standby. */
+    /** Ensures that the server starts as a standby, regardless of who starts it. */
     public void markAsStandby() throws PostgresException {
         local.markAsStandby();
     }
@@ -410,12 +433,12 @@ public final class PostgresEngine {
         return local.isRunning();
     }
 
-    /** Whether the server has come up, by its own word, and hasn't been told to stop since; it may be silent all the same. */
+    /** Returns whether {@code postmaster.pid} reports the server as ready. It may still be unresponsive. */
     public boolean isReady() {
         return local.isReady();
     }
 
-    /** Whether any process of the server is left, also one that has outlived the first. */
+    /** Returns whether any server process remains, including one that has outlived the postmaster. */
     public boolean hasProcesses() {
         return local.hasProcesses();
     }
@@ -424,119 +447,125 @@ public final class PostgresEngine {
         return local.data().exists();
     }
 
-    /** Whether data that don't run are marked as a standby's. */
+    /** Returns whether the data directory contains {@code standby.signal}. */
     public boolean isMarkedAsStandby() {
         return local.data().hasStandbySignal();
     }
 
-    /** Whether the server runs as a primary, or, when it doesn't run, did when it last ran. */
-    public boolean isPrimaryByItsData() throws PostgresException {
-        return local.data().exists() && local.isPrimaryByItsData();
+    /** Returns whether the server is running as a primary, or was one when it last ran. */
+    public boolean hasPrimaryData() throws PostgresException {
+        return local.data().exists() && local.hasPrimaryData();
     }
 
-    /** Of the data, also when the server doesn't run; empty when there are none. */
+    /** Returns the system identifier, even if the server is stopped. Empty if there is no data directory. */
     public Optional<String> systemIdentifier() throws PostgresException {
-        return local.data().exists() ? Optional.of(local.data().control().systemIdentifier()) : Optional.empty();
+        return local.data().exists()
+                ? Optional.of(local.data().readControlFile().systemIdentifier())
+                : Optional.empty();
     }
 
-    public Observation observe() throws PostgresException {
+    public ServerObservation observe() throws PostgresException {
         return local.observe();
     }
 
-    /** A look that rather fails than takes long, and fails when the server takes no new sessions. */
-    public Observation glance() throws PostgresException {
-        local.requireDoorOpenLately(GLANCE);
-        return local.observe(GLANCE);
+    /** Observes the server with a short timeout. Also fails if the server does not accept new connections. */
+    public ServerObservation observeQuickly() throws PostgresException {
+        local.pingCached(QUICK_TIMEOUT);
+        return local.observe(QUICK_TIMEOUT);
     }
 
-    /** Where a primary that was shut down cleanly ended: behind its last checkpoint. Empty for anything else. */
-    public Optional<Position> cleanEnd() throws PostgresException {
+    /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */
+    public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
         if (local.isRunning() || !local.data().exists()) {
             return Optional.empty();
         }
-        ControlFile control = local.data().control();
+        ControlFile control = local.data().readControlFile();
         if (control.state() != ControlFile.State.SHUT_DOWN) {
             return Optional.empty();
         }
-        return local.log()
+        return local.wal()
                 .endOfRecord(control.timeline(), control.checkpoint())
-                .map(end -> new Position(Math.toIntExact(control.timeline()), end));
+                .map(end -> new WalPosition(Math.toIntExact(control.timeline()), end));
     }
 
-    /** Where the timeline began: zero for the first; empty when that isn't known here. */
+    /** Returns where the timeline started: zero for the first timeline, and empty if it is unknown. */
     public Optional<Lsn> forkedAt(long timeline) throws PostgresException {
-        return local.log().forkedAt(timeline);
+        return local.wal().forkedAt(timeline);
     }
 
-    /** What the upstream says of this node: {@code sync}, {@code quorum}, {@code async}; empty when it doesn't receive. */
+    /**
+     * Returns this node's {@code sync_state} on the upstream, such as {@code sync}, {@code quorum} or {@code async}.
+     * Empty if it is not connected.
+     */
     public Optional<String> synchronousStateAt(Endpoint upstream) throws PostgresException {
-        return local.at(upstream)
-                .ask(
-                        settings.limits().call(),
+        return local.clientFor(upstream)
+                .queryValue(
+                        settings.timeouts().call(),
                         "SELECT sync_state FROM pg_stat_replication WHERE application_name = ?",
                         settings.node().value());
     }
 
-    /** A look at the server that is repeated often. To be closed. */
-    public ServerWatch watch() {
-        return new ServerWatch(local, settings.limits().call());
+    /** Returns a monitor for frequent observations. The caller must close it. */
+    public ServerMonitor newMonitor() {
+        return new ServerMonitor(local, settings.timeouts().call());
     }
 
-    public List<Path> keptData() throws PostgresException {
-        return replacement.kept();
+    public List<Path> retainedDirectories() throws PostgresException {
+        return swap.retainedDirectories();
     }
 
     /**
-     * Deletes replaced data that are older than the limit, or more than so many, oldest first; but none before the data that
-     * are in place have shown to be of use. Takes as long as it takes to unlink them.
+     * Deletes replaced data directories that exceed the retention time or the number of copies, oldest first. Deletes
+     * nothing until the current data has proven usable. Blocks until the files are deleted.
      */
-    public void deleteReplaced(Duration limit, int copies) throws PostgresException {
-        replacement.finishDeleting();
-        // Looked for first: what is replaced from here on is not among them, whatever runs a moment later.
-        List<Path> due = replacement.due(limit, copies, now());
-        if (due.isEmpty() || !local.isRunning()) {
+    public void deleteReplaced(Duration retention, int copies) throws PostgresException {
+        swap.finishDeleting();
+        // List them first, so that a directory that is replaced after this point is never included.
+        List<Path> expired = swap.expired(retention, copies, now());
+        if (expired.isEmpty() || !local.isRunning()) {
             return;
         }
-        Observation seen = local.observe();
-        if (seen.isStreaming() || !seen.inRecovery()) {
-            for (Path path : due) {
-                log.info("deletes the replaced data {}", path);
-                replacement.delete(path);
+        ServerObservation observed = local.observe();
+        if (observed.isStreaming() || !observed.inRecovery()) {
+            for (Path path : expired) {
+                log.info("Deleting the replaced data directory {}", path);
+                swap.delete(path);
             }
         }
     }
 
     /**
-     * Archives log that a former primary had finished and not archived: this one, or the one in whose place it was promoted. For
-     * one thread; takes as long as the archive takes.
+     * Archives WAL that a former primary had completed but not archived, whether that was this node or its predecessor.
+     * Call it from one thread; it blocks for as long as the archive does.
      */
-    public void archiveWhatWasLeft() throws PostgresException, InterruptedException {
-        lateArchiving.look();
+    public void archiveLeftoverWal() throws PostgresException, InterruptedException {
+        walArchiver.archiveLeftovers();
     }
 
-    /** What of that can't be archived, and why; empty when there is no trouble. */
-    public Optional<String> archivingTrouble() {
-        return lateArchiving.trouble();
+    /** Returns which leftover WAL cannot be archived and why, or empty if there is no error. */
+    public Optional<String> archivingError() {
+        return walArchiver.error();
     }
 
-    /** Keeps what the server prints from growing without limit. */
-    public void boundLog() throws PostgresException {
-        new ServerLog(settings.log()).bound();
+    /** Rotates the server log, so that it does not grow without limit. */
+    public void rotateLog() throws PostgresException {
+        new ServerLog(settings.logFile()).rotate();
     }
 
-    private void initialise(Path folder) throws PostgresException, InterruptedException {
-        Path passwordFile = folder.resolveSibling(folder.getFileName() + ".password");
-        programs.makeFolder(folder);
+    private void runInitdb(Path directory) throws PostgresException, InterruptedException {
+        Path passwordFile = directory.resolveSibling(directory.getFileName() + ".password");
+        binaries.createDirectory(directory);
         try {
-            DurableFile.writeFor(folder, passwordFile, settings.access().password());
+            DurableFile.writeOwnedBy(
+                    directory, passwordFile, settings.credentials().password());
             try {
-                programs.run(
+                binaries.run(
                         "initdb",
                         List.of(
                                 "-D",
-                                folder.toString(),
+                                directory.toString(),
                                 "-U",
-                                settings.access().username(),
+                                settings.credentials().username(),
                                 "-A",
                                 "scram-sha-256",
                                 "--pwfile",
@@ -546,12 +575,12 @@ public final class PostgresEngine {
                                 "--locale=C",
                                 "--data-checksums"),
                         Map.of(),
-                        settings.limits().start());
+                        settings.timeouts().start());
             } finally {
                 Files.deleteIfExists(passwordFile);
             }
         } catch (IOException e) {
-            throw new PostgresException("the new data directory can't be made: " + e.getMessage(), e);
+            throw new PostgresException("Cannot create the new data directory: " + e.getMessage(), e);
         }
     }
 
@@ -559,9 +588,9 @@ public final class PostgresEngine {
         return clock.instant();
     }
 
-    private static Optional<Path> installed() {
+    private static Optional<Path> findInstalledBinDir() {
         try {
-            return Programs.newestInstalled();
+            return PostgresBinaries.newestInstalled();
         } catch (IOException e) {
             return Optional.empty();
         }

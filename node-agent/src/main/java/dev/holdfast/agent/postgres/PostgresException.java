@@ -1,6 +1,6 @@
 package dev.holdfast.agent.postgres;
 
-/** PostgreSQL, or one of its programs, didn't do what was asked. The message says what and why, for people. */
+/** Thrown when PostgreSQL or one of its tools fails. The message tells an operator what failed and why. */
 public final class PostgresException extends Exception {
 
     private static final long serialVersionUID = 1L;

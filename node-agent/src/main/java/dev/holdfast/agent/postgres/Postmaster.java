@@ -16,86 +16,99 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The server's first process: started here, or found running after the agent itself was away. */
+/** Controls the postmaster process, which this agent either started or found running after its own restart. */
 final class Postmaster {
 
     private static final Logger log = LoggerFactory.getLogger(Postmaster.class);
 
-    /** An immediate stop takes moments; what still runs then is stuck and is killed. */
-    private static final Duration IMMEDIATE_LIMIT = Duration.ofSeconds(5);
+    /** An immediate shutdown is quick. Processes that remain after this time are stuck, and are killed. */
+    private static final Duration IMMEDIATE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** What a server gets to end its sessions that may not run any more. */
-    private static final Duration ABRUPT_LIMIT = Duration.ofMillis(200);
+    /** The time that a server that must no longer run gets to terminate its sessions. */
+    private static final Duration KILL_GRACE_PERIOD = Duration.ofMillis(200);
 
-    private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(5);
-
-    /** What waits for a switchover waits for this, so the system is to tell of it; later, looking now and then will do. */
-    private static final Duration QUICK_END = Duration.ofMillis(500);
-
-    /** The system tells only of the end of a process that was started here. */
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * What a server gets, once it has written its last, to hand that on to its standbys. One that is well has it long before;
-     * if the successor of a primary hasn't, the other standbys are asked.
+     * A switchover waits for the exit, so the agent first relies on the exit notification. After this time, polling is
+     * sufficient.
      */
-    private static final Duration HANDING_ON = Duration.ofSeconds(1);
+    private static final Duration EXIT_NOTIFICATION_WAIT = Duration.ofMillis(500);
 
-    /** How a server is stopped. */
-    enum Manner {
-        /** As a crash ends it. */
+    /** The operating system reports the exit only of child processes. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    /**
+     * The time that a server gets after its shutdown checkpoint to send the remaining WAL. A healthy standby has it
+     * much sooner. If the candidate does not, it fetches the WAL from the other standbys.
+     */
+    private static final Duration FINAL_WAL_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The ways to stop a server. */
+    enum ShutdownMode {
+        /** An immediate shutdown, equivalent to a crash. */
         IMMEDIATE,
-        /** In good order; standbys that are slow to take the end of the log do without. */
+        /** A fast shutdown that does not wait for slow standbys to receive the last WAL. */
         FAST,
-        /** In good order, with as much time for standbys to take the end of the log as there is: nothing else has it. */
-        HANDING_ALL_ON
+        /**
+         * A fast shutdown that gives standbys the whole stop timeout to receive the last WAL, of which there is no
+         * other copy.
+         */
+        FAST_AWAIT_STANDBYS
     }
 
     private final EngineSettings settings;
-    private final Patience patience;
+    private final Poller poller;
     private final Runnable onExit;
     private final PidFile pidFile;
-    private final AtomicReference<@Nullable ProcessHandle> known = new AtomicReference<>();
+    private final AtomicReference<@Nullable ProcessHandle> cachedProcess = new AtomicReference<>();
 
-    /** @param onExit told, on some thread, of the end of the process */
-    Postmaster(EngineSettings settings, Patience patience, Runnable onExit) {
+    /**
+     * Creates the controller.
+     *
+     * @param onExit called on an arbitrary thread when the postmaster exits
+     */
+    Postmaster(EngineSettings settings, Poller poller, Runnable onExit) {
         this.settings = settings;
-        this.patience = patience;
+        this.poller = poller;
         this.onExit = onExit;
         this.pidFile = new PidFile(settings.data());
     }
 
-    /** Starts the server. It outlives the agent, and nothing that is typed into the agent's terminal reaches it. */
-    void start(Programs programs) throws PostgresException, InterruptedException {
+    /**
+     * Starts the server in a new session, so that it outlives the agent and receives no signals from the agent's
+     * terminal.
+     */
+    void start(PostgresBinaries binaries) throws PostgresException, InterruptedException {
         if (isRunning()) {
             return;
         }
-        if (!patience.until(
-                IMMEDIATE_LIMIT, () -> ServerFamily.in(settings.data()).isEmpty())) {
-            // After a crash the archiver stays for as long as its command takes, and lets no other server start.
-            endWhatIsLeft();
+        if (!poller.until(
+                IMMEDIATE_TIMEOUT, () -> PostgresProcesses.list(settings.data()).isEmpty())) {
+            // After a crash, the archiver remains until its command finishes, and prevents a new server from starting.
+            killRemainingProcesses();
         }
         List<String> arguments = new ArrayList<>();
         arguments.addAll(List.of("-D", settings.data().toString()));
         arguments.addAll(List.of("-p", Integer.toString(settings.network().port())));
         settings.configuration()
-                .ifPresent(
-                        folder -> arguments.addAll(List.of("-c", "config_file=" + folder.resolve("postgresql.conf"))));
+                .ifPresent(directory ->
+                        arguments.addAll(List.of("-c", "config_file=" + directory.resolve("postgresql.conf"))));
         List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(programs.command("postgres", arguments));
+        command.addAll(binaries.command("postgres", arguments));
         try {
-            Process process = Programs.process(command)
+            Process process = PostgresBinaries.processBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(
-                            ProcessBuilder.Redirect.appendTo(settings.log().toFile()))
+                            ProcessBuilder.Redirect.appendTo(settings.logFile().toFile()))
                     .start();
-            known.set(process.toHandle());
-            // Nobody waits for it: the listener is told on the thread that notices the end.
+            cachedProcess.set(process.toHandle());
+            // The future is not needed, because the listener runs on the thread that detects the exit.
             CompletableFuture<Void> _ = process.onExit().thenRun(onExit);
         } catch (IOException e) {
-            throw new PostgresException("PostgreSQL can't be started: " + e.getMessage(), e);
+            throw new PostgresException("Cannot start PostgreSQL: " + e.getMessage(), e);
         }
     }
 
@@ -103,25 +116,25 @@ final class Postmaster {
         return process().isPresent();
     }
 
-    /** Whoever runs in the data directory, also when another has started it. */
+    /** Returns the postmaster of the data directory, even if another process started it. */
     Optional<ProcessHandle> process() {
-        ProcessHandle process = known.get();
-        if (process != null && ServerFamily.isAlive(process)) {
+        ProcessHandle process = cachedProcess.get();
+        if (process != null && PostgresProcesses.isAlive(process)) {
             return Optional.of(process);
         }
-        Optional<ProcessHandle> found = pidFile.process().flatMap(pid -> ServerFamily.member(pid, settings.data()));
+        Optional<ProcessHandle> found = pidFile.pid().flatMap(pid -> PostgresProcesses.find(pid, settings.data()));
         // Another thread may just have started a server that has not written its PID file yet.
-        known.compareAndSet(process, found.orElse(null));
-        found.ifPresent(this::tellOfEnd);
+        cachedProcess.compareAndSet(process, found.orElse(null));
+        found.ifPresent(this::watchForExit);
         return found;
     }
 
-    /** Of a process that wasn't started here the system tells nothing, so it is looked at often, which costs next to nothing. */
-    private void tellOfEnd(ProcessHandle process) {
+    /** Polls for the exit, which is cheap, because the operating system reports it only for child processes. */
+    private void watchForExit(ProcessHandle process) {
         Thread.ofVirtual().name("end-of-" + process.pid()).start(() -> {
             try {
-                while (ServerFamily.isAlive(process)) {
-                    patience.rest(LOOK_AGAIN);
+                while (PostgresProcesses.isAlive(process)) {
+                    poller.sleep(POLL_INTERVAL);
                 }
                 onExit.run();
             } catch (InterruptedException e) {
@@ -130,59 +143,63 @@ final class Postmaster {
         });
     }
 
-    /** Stops the server and returns when none of its processes is left. */
-    void stop(Manner manner) throws PostgresException, InterruptedException {
+    /** Stops the server, and returns when none of its processes remains. */
+    void stop(ShutdownMode mode) throws PostgresException, InterruptedException {
         Optional<ProcessHandle> process = process();
         if (process.isPresent()) {
-            if (manner != Manner.IMMEDIATE && endsInGoodOrder(process.get(), manner)) {
+            if (mode != ShutdownMode.IMMEDIATE && tryFastShutdown(process.get(), mode)) {
                 return;
             }
             signal("QUIT", process.get().pid());
-            if (endsWithin(IMMEDIATE_LIMIT)) {
+            if (awaitAllExited(IMMEDIATE_TIMEOUT)) {
                 return;
             }
             process.get().destroyForcibly();
         }
-        endWhatIsLeft();
+        killRemainingProcesses();
     }
 
-    private void endWhatIsLeft() throws PostgresException, InterruptedException {
-        ServerFamily.in(settings.data()).forEach(ProcessHandle::destroyForcibly);
-        if (!endsWithin(KILL_LIMIT)) {
-            throw new PostgresException("processes of the server in " + settings.data() + " can't be ended");
+    private void killRemainingProcesses() throws PostgresException, InterruptedException {
+        PostgresProcesses.list(settings.data()).forEach(ProcessHandle::destroyForcibly);
+        if (!awaitAllExited(KILL_TIMEOUT)) {
+            throw new PostgresException("Cannot kill the PostgreSQL processes in " + settings.data());
         }
     }
 
     /**
-     * Tells the server to stop, and returns whether it has ended. It isn't waited for while it only waits itself: after its
-     * last checkpoint it writes nothing any more, but stays until each standby has confirmed that, also one that is frozen, and
-     * until all of its log is archived. Ended then, it has been shut down all the same. Only where all is to be handed on is
-     * it left to its standbys until the time for a stop is over.
+     * Requests a fast shutdown, and returns whether the server has exited. After its shutdown checkpoint the server
+     * writes nothing, but it remains until all WAL is archived and every standby, even a frozen one, has confirmed it.
+     * This method does not wait for that, because the shutdown is clean even if the server is then terminated. Only
+     * {@link ShutdownMode#FAST_AWAIT_STANDBYS} waits for standbys until the stop timeout.
      */
-    private boolean endsInGoodOrder(ProcessHandle first, Manner manner) throws PostgresException, InterruptedException {
-        // One that has only just been started looks as it was left.
-        boolean tells = isStopping() || !isShutDown();
-        signal("INT", first.pid());
-        long begun = patience.now();
-        OptionalLong shutDown = OptionalLong.empty();
+    private boolean tryFastShutdown(ProcessHandle postmaster, ShutdownMode mode)
+            throws PostgresException, InterruptedException {
+        // The control file of a server that has only just started still shows the previous shutdown.
+        boolean controlFileIsCurrent = isStopping() || !isShutDown();
+        signal("INT", postmaster.pid());
+        long startedAt = poller.now();
+        OptionalLong checkpointWrittenAt = OptionalLong.empty();
         while (isRunning()) {
-            long now = patience.now();
-            if (shutDown.isEmpty() && tells && isShutDown()) {
-                shutDown = OptionalLong.of(now);
+            long now = poller.now();
+            if (checkpointWrittenAt.isEmpty() && controlFileIsCurrent && isShutDown()) {
+                checkpointWrittenAt = OptionalLong.of(now);
             }
-            boolean onlyWaits = shutDown.isPresent()
-                    && now - shutDown.getAsLong() >= HANDING_ON.toNanos()
-                    && !(manner == Manner.HANDING_ALL_ON && ServerFamily.sendsLog(settings.data()));
-            if (onlyWaits || now - begun >= settings.limits().stop().toNanos()) {
-                log.info("the server {} is ended, {}", first.pid(), onlyWaits ? "having been shut down" : "as it is");
+            boolean onlyWaiting = checkpointWrittenAt.isPresent()
+                    && now - checkpointWrittenAt.getAsLong() >= FINAL_WAL_TIMEOUT.toNanos()
+                    && !(mode == ShutdownMode.FAST_AWAIT_STANDBYS && PostgresProcesses.hasWalSender(settings.data()));
+            if (onlyWaiting || now - startedAt >= settings.timeouts().stop().toNanos()) {
+                log.info(
+                        "Forcing an immediate shutdown of postmaster {}: {}",
+                        postmaster.pid(),
+                        onlyWaiting ? "the shutdown checkpoint is already written" : "the fast shutdown timed out");
                 return false;
             }
-            awaitEnd(first, LOOK_AGAIN);
+            awaitExit(postmaster, POLL_INTERVAL);
         }
-        return endsWithin(IMMEDIATE_LIMIT);
+        return awaitAllExited(IMMEDIATE_TIMEOUT);
     }
 
-    /** Whether the last checkpoint of a server that stops is written. */
+    /** Returns whether a stopping server has written its shutdown checkpoint. */
     private boolean isShutDown() {
         try {
             return ControlFile.read(settings.data()).state().isShutDown();
@@ -193,61 +210,65 @@ final class Postmaster {
     }
 
     /**
-     * Has the archiver begin no other file, and waits until it is done with the one that it is at: a command that is ended
-     * midway may leave half a file in the archive. If the server isn't stopped, it goes on after a minute or two.
+     * Tells the archiver to start no new file, and waits for it to finish the current one, because an interrupted
+     * command can leave a partial file in the archive. If the server is not stopped, archiving resumes after a minute
+     * or two.
      */
-    void restArchiver(Duration limit) throws PostgresException, InterruptedException {
-        Optional<ProcessHandle> archiver = ServerFamily.archiver(settings.data());
+    void pauseArchiver(Duration timeout) throws PostgresException, InterruptedException {
+        Optional<ProcessHandle> archiver = PostgresProcesses.archiver(settings.data());
         if (archiver.isPresent()
                 && archiver.get().destroy()
-                && !patience.until(
-                        limit, () -> archiver.get().children().findAny().isEmpty())) {
-            log.debug("the archiver {} is still at a file", archiver.get().pid());
+                && !poller.until(
+                        timeout, () -> archiver.get().children().findAny().isEmpty())) {
+            log.debug(
+                    "The archiver (PID {}) is still archiving a file",
+                    archiver.get().pid());
         }
     }
 
-    /** Ends the server within moments and for certain, as a crash does. Unlike {@link #stop} it waits for nothing. */
-    void endAtOnce() throws PostgresException, InterruptedException {
+    /** Kills the server promptly, as in a crash. Unlike {@link #stop}, it does not wait for the processes to exit. */
+    void kill() throws PostgresException, InterruptedException {
         Optional<ProcessHandle> process = process();
         if (process.isPresent()) {
             signal("QUIT", process.get().pid());
-            if (endsWithin(ABRUPT_LIMIT)) {
+            if (awaitAllExited(KILL_GRACE_PERIOD)) {
                 return;
             }
             process.get().destroyForcibly();
         }
-        ServerFamily.in(settings.data()).forEach(ProcessHandle::destroyForcibly);
+        PostgresProcesses.list(settings.data()).forEach(ProcessHandle::destroyForcibly);
     }
 
-    private boolean endsWithin(Duration limit) throws PostgresException, InterruptedException {
-        long begun = patience.now();
-        Optional<ProcessHandle> first = process();
-        if (first.isPresent()) {
-            awaitEnd(first.get(), limit.compareTo(QUICK_END) < 0 ? limit : QUICK_END);
+    private boolean awaitAllExited(Duration timeout) throws PostgresException, InterruptedException {
+        long startedAt = poller.now();
+        Optional<ProcessHandle> postmaster = process();
+        if (postmaster.isPresent()) {
+            awaitExit(
+                    postmaster.get(), timeout.compareTo(EXIT_NOTIFICATION_WAIT) < 0 ? timeout : EXIT_NOTIFICATION_WAIT);
         }
-        return patience.until(
-                limit.minusNanos(patience.now() - begun),
-                () -> !isRunning() && ServerFamily.in(settings.data()).isEmpty());
+        return poller.until(
+                timeout.minusNanos(poller.now() - startedAt),
+                () -> !isRunning() && PostgresProcesses.list(settings.data()).isEmpty());
     }
 
-    /** Returns when the process has ended, told by the system where it was started here, or when the time is over. */
-    private void awaitEnd(ProcessHandle process, Duration limit) throws InterruptedException {
-        CompletableFuture<ProcessHandle> end = process.onExit();
-        long begun = patience.now();
-        while (ServerFamily.isAlive(process) && patience.now() - begun < limit.toNanos()) {
+    /** Waits until the process exits or the timeout expires. Uses the exit notification for a child process. */
+    private void awaitExit(ProcessHandle process, Duration timeout) throws InterruptedException {
+        CompletableFuture<ProcessHandle> exit = process.onExit();
+        long startedAt = poller.now();
+        while (PostgresProcesses.isAlive(process) && poller.now() - startedAt < timeout.toNanos()) {
             try {
-                end.get(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+                exit.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                log.trace("the server {} still runs", process.pid());
+                log.trace("Postmaster {} is still running", process.pid());
             } catch (ExecutionException e) {
-                throw new IllegalStateException("the end of a process is never a failure", e);
+                throw new IllegalStateException("Waiting for a process exit must not fail", e);
             }
         }
     }
 
     /**
-     * Java by itself sends only two of them. Returns when the signal has been sent, also to a thread that is called off: whoever
-     * comes next has to find the server told. An ended process is no failure.
+     * Sends a signal; Java itself can send only SIGTERM and SIGKILL. Waits until the signal is sent, even if the thread
+     * is interrupted, because the next task relies on it. A process that has already exited is not an error.
      */
     private static void signal(String signal, long pid) throws PostgresException {
         try {
@@ -257,30 +278,30 @@ final class Postmaster {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             kill.onExit()
-                    .orTimeout(SIGNAL_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                    .orTimeout(SIGNAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (CompletionException e) {
-            throw new PostgresException("no signal can be sent to process " + pid, e);
+            throw new PostgresException("Cannot send SIG" + signal + " to process " + pid, e);
         } catch (IOException e) {
-            throw new PostgresException("no signal can be sent: " + e.getMessage(), e);
+            throw new PostgresException("Cannot send SIG" + signal + " to process " + pid + ": " + e.getMessage(), e);
         }
     }
 
-    /** Whether the server has been told to stop, by whoever it was, and hasn't ended yet. */
+    /** Returns whether the server is shutting down, regardless of who requested it. */
     boolean isStopping() {
         return status().filter("stopping"::equals).isPresent();
     }
 
-    /** Whether the server has come up, by its own word, and hasn't been told to stop since. */
+    /** Returns whether {@code postmaster.pid} reports the server as ready. */
     boolean isReady() {
         return status().filter("ready"::equals).isPresent();
     }
 
-    /** What the server says of itself. A file that was left by another, which was killed, says nothing of it. */
+    /** Returns the status from {@code postmaster.pid}. Ignores a stale file that a killed server left behind. */
     private Optional<String> status() {
         return process()
                 .filter(process ->
-                        pidFile.process().filter(pid -> pid == process.pid()).isPresent())
+                        pidFile.pid().filter(pid -> pid == process.pid()).isPresent())
                 .flatMap(_ -> pidFile.status());
     }
 }

@@ -39,17 +39,20 @@ final class ReplayWait {
     private ReplayWait() {}
 
     /** Returns the first result of the search, or empty after the timeout. */
-    static <T> Optional<T> find(LocalServer local, Duration timeout, Patience.Search<T> search)
+    static <T> Optional<T> find(LocalServer local, Duration timeout, Poller.Search<T> search)
             throws PostgresException, InterruptedException {
-        long start = local.patience().now();
-        return local.patience().find(timeout, () -> {
+        long start = local.poller().now();
+        return local.poller().find(timeout, () -> {
             Optional<T> found = search.find();
-            if (found.isEmpty() && local.patience().now() - start >= GRACE_PERIOD.toNanos()) {
+            if (found.isEmpty() && local.poller().now() - start >= GRACE_PERIOD.toNanos()) {
                 local.sql()
-                        .ask(local.limits().call(), TERMINATE_CONFLICTING_SESSIONS, Server.APPLICATION)
+                        .queryValue(
+                                local.timeouts().call(),
+                                TERMINATE_CONFLICTING_SESSIONS,
+                                PostgresClient.APPLICATION_NAME)
                         .ifPresent(pids -> log.warn("Terminated sessions that blocked WAL replay: PID {}", pids));
                 local.sql()
-                        .ask(local.limits().call(), RESUME_PAUSED_REPLAY)
+                        .queryValue(local.timeouts().call(), RESUME_PAUSED_REPLAY)
                         .ifPresent(_ -> local.drift()
                                 .record(
                                         "WAL replay was paused. The agent resumed it to change the node's upstream",
@@ -60,9 +63,9 @@ final class ReplayWait {
     }
 
     /** Returns whether the condition held before the timeout. */
-    static boolean until(LocalServer local, Duration timeout, Patience.Condition condition)
+    static boolean until(LocalServer local, Duration timeout, Poller.Condition condition)
             throws PostgresException, InterruptedException {
-        return find(local, timeout, () -> condition.holds() ? Optional.of(true) : Optional.empty())
+        return find(local, timeout, () -> condition.isMet() ? Optional.of(true) : Optional.empty())
                 .isPresent();
     }
 }

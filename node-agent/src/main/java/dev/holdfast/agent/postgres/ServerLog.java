@@ -4,7 +4,7 @@ import dev.holdfast.agent.process.OutputFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The file that takes what PostgreSQL prints. */
+/** The file that receives PostgreSQL's output. */
 final class ServerLog {
 
     private final Path file;
@@ -15,21 +15,21 @@ final class ServerLog {
         this.output = new OutputFile(file);
     }
 
-    /** Empties the file once it is too large, and keeps its end beside it. */
-    void bound() throws PostgresException {
+    /** Truncates the file if it is too large, and saves its end in a second file. */
+    void rotate() throws PostgresException {
         try {
-            output.bound();
+            output.rotate();
         } catch (IOException e) {
-            throw new PostgresException(file + " can't be kept small: " + e.getMessage(), e);
+            throw new PostgresException("Cannot rotate " + file + ": " + e.getMessage(), e);
         }
     }
 
-    /** The last lines, in one. */
+    /** Returns the last lines, joined into one. */
     String tail(int lines) {
         try {
             return String.join(" / ", output.lastLines(lines));
         } catch (IOException e) {
-            return "(it can't be read)";
+            return "(cannot read the log)";
         }
     }
 }

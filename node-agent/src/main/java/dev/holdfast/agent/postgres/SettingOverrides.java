@@ -51,43 +51,43 @@ final class SettingOverrides {
     /** Returns the names of the overridden settings. Values are left out, because they can contain passwords. */
     List<String> find() throws PostgresException {
         try {
-            Set<String> owned = ownedNames();
-            return lines(data.folder().resolve(FILE)).stream()
+            Set<String> managed = managedNames();
+            return lines(data.path().resolve(FILE)).stream()
                     .map(SettingOverrides::name)
-                    .filter(owned::contains)
+                    .filter(managed::contains)
                     .distinct()
                     .toList();
         } catch (IOException e) {
-            throw new PostgresException("Cannot read the configuration of " + data.folder() + ": " + e, e);
+            throw new PostgresException("Cannot read the configuration of " + data.path() + ": " + e, e);
         }
     }
 
     /** Removes the entries for these settings. A running server needs a reload afterward. */
     void remove(List<String> names) throws PostgresException {
-        Path file = data.folder().resolve(FILE);
+        Path file = data.path().resolve(FILE);
         try {
-            String kept = lines(file).stream()
+            String remaining = lines(file).stream()
                     .filter(line -> !names.contains(name(line)))
                     .map(line -> line + "\n")
                     .collect(Collectors.joining());
-            DurableFile.edit(file, kept.getBytes(StandardCharsets.ISO_8859_1));
+            DurableFile.edit(file, remaining.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             throw new PostgresException("Cannot remove " + names + " from " + file + ": " + e, e);
         }
     }
 
     /** A setting is the user's until the agent has written it, as in a server that is being adopted. */
-    private Set<String> ownedNames() throws IOException {
-        Set<String> owned = lines(data.ownedSettingsFile()).stream()
+    private Set<String> managedNames() throws IOException {
+        Set<String> managed = lines(data.managedSettingsFile()).stream()
                 .map(SettingOverrides::name)
                 .filter(PROTECTED::contains)
                 // A restored backup needs the archive to become consistent.
-                .filter(name -> !(name.equals(RESTORE_COMMAND) && data.isFreshCopy()))
+                .filter(name -> !(name.equals(RESTORE_COMMAND) && data.hasBackupLabel()))
                 .collect(Collectors.toCollection(HashSet::new));
-        if (!owned.isEmpty()) {
-            owned.addAll(RECOVERY_TARGETS);
+        if (!managed.isEmpty()) {
+            managed.addAll(RECOVERY_TARGETS);
         }
-        return owned;
+        return managed;
     }
 
     /** Maps each byte to one character, which preserves values in any encoding. */

@@ -7,23 +7,23 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Where a timeline comes from: the timelines before it, oldest first, and where each was left.
+ * The ancestors of a timeline, oldest first, with their switch points.
  *
- * @param timeline the one whose history this is
+ * @param timeline the timeline that this history belongs to
  */
 record TimelineHistory(long timeline, List<Fork> forks) {
 
-    /** A timeline, and the position at which its successor left it. */
-    record Fork(long timeline, Lsn leftAt) {}
+    /** An ancestor timeline, and the LSN at which the next timeline forked from it. */
+    record Fork(long timeline, Lsn switchPoint) {}
 
     TimelineHistory {
         forks = List.copyOf(forks);
     }
 
-    /** The first timeline comes from nowhere. */
+    /** The first timeline, which has no history. */
     static final long FIRST = 1;
 
-    /** The name of its file in {@code pg_wal}. */
+    /** Returns the name of the history file in {@code pg_wal}. */
     static String fileName(long timeline) {
         return String.format(Locale.ROOT, "%08X.history", timeline);
     }
@@ -36,42 +36,46 @@ record TimelineHistory(long timeline, List<Fork> forks) {
                 try {
                     forks.add(new Fork(Long.parseLong(fields[0]), Lsn.parse(fields[1])));
                 } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-                    throw new PostgresException("the history of timeline " + timeline + " has an odd line: " + line, e);
+                    throw new PostgresException(
+                            "Malformed line in the history of timeline " + timeline + ": " + line, e);
                 }
             }
         }
         return new TimelineHistory(timeline, forks);
     }
 
-    /** Where this timeline left {@code other}; empty when that isn't one of its ancestors. */
-    Optional<Lsn> leftAt(long other) {
+    /** Returns the LSN at which this history forked from {@code other}, or empty if that is not an ancestor. */
+    Optional<Lsn> switchPoint(long other) {
         return forks.stream()
                 .filter(fork -> fork.timeline() == other)
-                .map(Fork::leftAt)
+                .map(Fork::switchPoint)
                 .findFirst();
     }
 
-    /** Up to where a server of this history has what one of the other has; empty when they are the same or never met. */
-    Optional<Lsn> sharedWith(TimelineHistory other) {
+    /**
+     * Returns the LSN up to which both histories have the same WAL, or empty if the timelines are equal or unrelated.
+     */
+    Optional<Lsn> commonEnd(TimelineHistory other) {
         if (timeline == other.timeline) {
             return Optional.empty();
         }
-        Optional<Lsn> whole = other.leftAt(timeline);
-        if (whole.isPresent()) {
-            return whole;
+        Optional<Lsn> ancestorEnd = other.switchPoint(timeline);
+        if (ancestorEnd.isPresent()) {
+            return ancestorEnd;
         }
         for (Fork fork : forks.reversed()) {
-            Optional<Lsn> left =
-                    other.timeline == fork.timeline() ? Optional.of(fork.leftAt()) : other.leftAt(fork.timeline());
-            if (left.isPresent()) {
-                return left.filter(at -> at.isBefore(fork.leftAt())).or(() -> Optional.of(fork.leftAt()));
+            Optional<Lsn> otherEnd = other.timeline == fork.timeline()
+                    ? Optional.of(fork.switchPoint())
+                    : other.switchPoint(fork.timeline());
+            if (otherEnd.isPresent()) {
+                return otherEnd.filter(at -> at.isBefore(fork.switchPoint())).or(() -> Optional.of(fork.switchPoint()));
             }
         }
         return Optional.empty();
     }
 
-    /** Where this timeline left the one before it; empty for the first. */
+    /** Returns the LSN at which this timeline forked from its parent, or empty for the first timeline. */
     Optional<Lsn> forkedAt() {
-        return forks.isEmpty() ? Optional.empty() : Optional.of(forks.getLast().leftAt());
+        return forks.isEmpty() ? Optional.empty() : Optional.of(forks.getLast().switchPoint());
     }
 }

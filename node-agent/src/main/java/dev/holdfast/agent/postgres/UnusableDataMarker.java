@@ -17,7 +17,7 @@ final class UnusableDataMarker {
     private final Path data;
 
     UnusableDataMarker(EngineSettings settings) {
-        this.file = settings.log().resolveSibling("data-unusable");
+        this.file = settings.logFile().resolveSibling("data-unusable");
         this.data = settings.data();
     }
 

@@ -1,4 +1,4 @@
-/** The PostgreSQL server of the node: made, cloned, started, stopped, promoted, rewound, asked. */
+/** Operates the node's PostgreSQL server: initializes, clones, starts, stops, promotes, rewinds and queries it. */
 @NullMarked
 package dev.holdfast.agent.postgres;
 

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sizes as PostgreSQL writes them: {@code 1048576}, {@code 16kB}, {@code 10MB}. */
+/** Parses sizes in PostgreSQL notation: {@code 1048576}, {@code 16kB}, {@code 10MB}. */
 final class LagLimit {
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15})\\s*([A-Za-z]{0,2})");
@@ -16,9 +16,9 @@ final class LagLimit {
 
     private LagLimit() {}
 
-    /** In bytes; empty when it isn't a size. */
-    static OptionalLong parse(String written) {
-        Matcher matcher = SIZE.matcher(written.strip());
+    /** Returns the size in bytes, or empty if the text is not a valid size. */
+    static OptionalLong parse(String text) {
+        Matcher matcher = SIZE.matcher(text.strip());
         if (!matcher.matches()) {
             return OptionalLong.empty();
         }

@@ -1,6 +1,6 @@
 package dev.holdfast.agent.probe;
 
-import dev.holdfast.agent.order.OrderDesk;
+import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import java.util.function.LongSupplier;
 import org.springframework.context.annotation.Bean;
@@ -11,7 +11,7 @@ import org.springframework.security.config.annotation.web.configurers.AbstractHt
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.web.SecurityFilterChain;
 
-/** Lets everybody probe: load balancers have no tokens. */
+/** Permits unauthenticated access to the probe endpoints, because load balancers have no tokens. */
 @Configuration(proxyBeanMethods = false)
 class ProbeConfiguration {
 
@@ -49,7 +49,7 @@ class ProbeConfiguration {
     }
 
     @Bean
-    SynchronousState synchronousState(PostgresEngine engine, OrderDesk desk, LongSupplier nanoClock) {
-        return new SynchronousState(engine, desk, nanoClock);
+    SyncStateCache syncStateCache(PostgresEngine engine, CommandExecutor executor, LongSupplier nanoClock) {
+        return new SyncStateCache(engine, executor, nanoClock);
     }
 }

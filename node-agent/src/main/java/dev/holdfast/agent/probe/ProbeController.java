@@ -1,13 +1,13 @@
 package dev.holdfast.agent.probe;
 
+import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.order.AgentRecord;
-import dev.holdfast.agent.order.OrderDesk;
-import dev.holdfast.agent.postgres.Observation;
-import dev.holdfast.agent.postgres.Patience;
-import dev.holdfast.agent.supervision.Guard;
+import dev.holdfast.agent.postgres.Poller;
+import dev.holdfast.agent.postgres.ServerObservation;
 import dev.holdfast.agent.supervision.NodeStatus;
-import dev.holdfast.agent.supervision.Wakefulness;
+import dev.holdfast.agent.supervision.PauseDetector;
+import dev.holdfast.agent.supervision.PostgresSupervisor;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
@@ -26,46 +26,52 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Answers 200 for yes and 503 for no, at the paths that load balancers are set to for PostgreSQL clusters already. */
+/**
+ * Serves role probes on the paths that load balancers already use for PostgreSQL clusters. Responds with 200 if the
+ * probe passes, and with 503 otherwise.
+ */
 @RestController
 @Hidden
 class ProbeController {
 
-    /** A status older than this says that looking at the server hangs. */
-    private static final Duration STATUS_GOOD_FOR = Duration.ofSeconds(5);
+    /** An older status means that the supervisor's check hangs. */
+    private static final Duration MAX_STATUS_AGE = Duration.ofSeconds(5);
 
-    /** Of who waits for a yes, from one look at what is known already to the next. */
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
+    /** The interval at which a waiting request rechecks the cached status. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-    /** Whoever wants to wait longer asks again: anybody may ask, and a held request takes a place. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+    /**
+     * Limited because probes are unauthenticated and each waiting request holds resources. Clients can repeat the
+     * request.
+     */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
-    private final Guard guard;
-    private final OrderDesk desk;
-    private final Wakefulness wakefulness;
-    private final SynchronousState synchronousState;
+    private final PostgresSupervisor supervisor;
+    private final CommandExecutor executor;
+    private final PauseDetector pauseDetector;
+    private final SyncStateCache syncStateCache;
     private final PrimaryLease lease;
     private final LongSupplier nanoClock;
-    private final Patience.Pause pause;
+    private final Poller.Sleeper sleeper;
 
     ProbeController(
-            Guard guard,
-            OrderDesk desk,
-            Wakefulness wakefulness,
-            SynchronousState synchronousState,
+            PostgresSupervisor supervisor,
+            CommandExecutor executor,
+            PauseDetector pauseDetector,
+            SyncStateCache syncStateCache,
             PrimaryLease lease,
             LongSupplier nanoClock,
-            Patience.Pause pause) {
-        this.guard = guard;
-        this.desk = desk;
-        this.wakefulness = wakefulness;
-        this.synchronousState = synchronousState;
+            Poller.Sleeper sleeper) {
+        this.supervisor = supervisor;
+        this.executor = executor;
+        this.pauseDetector = pauseDetector;
+        this.syncStateCache = syncStateCache;
         this.lease = lease;
         this.nanoClock = nanoClock;
-        this.pause = pause;
+        this.sleeper = sleeper;
     }
 
-    /** What a probe's body says; load balancers look at the status only. */
+    /** The response body. Load balancers use only the status code. */
     record ProbeBody(String state, String role, Optional<Long> timeline, Optional<Long> lagBytes) {}
 
     @RequestMapping(
@@ -98,49 +104,50 @@ class ProbeController {
             @RequestParam(required = false) Optional<String> wait)
             throws InterruptedException {
         RoleProbe probe = probe(request.getRequestURI());
-        Optional<Long> maximumLag = lag.map(ProbeController::bytes);
+        Optional<Long> maximumLag = lag.map(ProbeController::parseLag);
         long deadline = nanoClock.getAsLong()
-                + wait.map(ProbeController::patience).orElse(Duration.ZERO).toNanos();
-        ResponseEntity<ProbeBody> answer = answer(probe, maximumLag);
-        while (answer.getStatusCode() != HttpStatus.OK && nanoClock.getAsLong() - deadline < 0) {
-            pause.pause(LOOK_AGAIN);
-            answer = answer(probe, maximumLag);
+                + wait.map(ProbeController::parseWait).orElse(Duration.ZERO).toNanos();
+        ResponseEntity<ProbeBody> response = evaluate(probe, maximumLag);
+        while (response.getStatusCode() != HttpStatus.OK && nanoClock.getAsLong() - deadline < 0) {
+            sleeper.sleep(POLL_INTERVAL);
+            response = evaluate(probe, maximumLag);
         }
-        return answer;
+        return response;
     }
 
-    private ResponseEntity<ProbeBody> answer(RoleProbe probe, Optional<Long> maximumLag) {
-        boolean doubtful = wakefulness.isDoubtful(); // Before anything that was believed before a freeze is looked at.
-        NodeStatus status = guard.status();
-        AgentRecord record = desk.record();
-        RoleProbe.Situation now = situation(status, record, doubtful || (record.needsLease() && !lease.runs()));
-        Optional<Boolean> synchronous = probe.asksForSynchronousState() ? synchronousState.get() : Optional.empty();
-        boolean yes = probe.isYes(now, maximumLag, synchronous);
-        String role = status.seen()
-                .map(seen -> seen.inRecovery() ? "replica" : "primary")
+    private ResponseEntity<ProbeBody> evaluate(RoleProbe probe, Optional<Long> maximumLag) {
+        boolean roleUnverified = pauseDetector.isRoleUnverified(); // Checked before any state that may predate a pause.
+        NodeStatus status = supervisor.status();
+        AgentRecord record = executor.record();
+        RoleProbe.NodeFacts facts =
+                collectFacts(status, record, roleUnverified || (record.needsLease() && !lease.isValid()));
+        Optional<Boolean> synchronous = probe.needsSyncState() ? syncStateCache.get() : Optional.empty();
+        boolean passes = probe.passes(facts, maximumLag, synchronous);
+        String role = status.observation()
+                .map(observed -> observed.inRecovery() ? "replica" : "primary")
                 .orElse("unknown");
-        return ResponseEntity.status(yes ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE)
+        return ResponseEntity.status(passes ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE)
                 .body(new ProbeBody(
                         status.state().name().toLowerCase(Locale.ROOT),
                         role,
-                        status.seen().map(Observation::timeline),
-                        now.lagBytes()));
+                        status.observation().map(ServerObservation::timeline),
+                        facts.lagBytes()));
     }
 
-    private RoleProbe.Situation situation(NodeStatus status, AgentRecord record, boolean doubtful) {
-        boolean alive = nanoClock.getAsLong() - status.at() < STATUS_GOOD_FOR.toNanos();
-        Optional<Observation> seen = status.seen();
-        boolean fenced = guard.isFenced(record);
+    private RoleProbe.NodeFacts collectFacts(NodeStatus status, AgentRecord record, boolean roleUnverified) {
+        boolean alive = nanoClock.getAsLong() - status.observedAt() < MAX_STATUS_AGE.toNanos();
+        Optional<ServerObservation> observed = status.observation();
+        boolean fenced = supervisor.isFenced(record);
         boolean mayBePrimary = !fenced
                 && (record.servesAsPrimary() || record.assignment().isEmpty())
-                && !doubtful
+                && !roleUnverified
                 && status.state() == PostgresState.RUNNING;
-        return new RoleProbe.Situation(
+        return new RoleProbe.NodeFacts(
                 alive,
-                seen.isPresent(),
-                mayBePrimary && seen.filter(server -> !server.inRecovery()).isPresent(),
-                !fenced && seen.filter(Observation::isStreaming).isPresent(),
-                seen.flatMap(Observation::lagBytes));
+                observed.isPresent(),
+                mayBePrimary && observed.filter(server -> !server.inRecovery()).isPresent(),
+                !fenced && observed.filter(ServerObservation::isStreaming).isPresent(),
+                observed.flatMap(ServerObservation::lagBytes));
     }
 
     private static RoleProbe probe(String path) {
@@ -153,28 +160,31 @@ class ProbeController {
         };
     }
 
-    private static Duration patience(String wait) {
-        return length(wait)
-                .filter(length -> !length.isNegative() && length.compareTo(LONGEST_WAIT) <= 0)
+    private static Duration parseWait(String wait) {
+        return parseDuration(wait)
+                .filter(duration -> !duration.isNegative() && duration.compareTo(MAX_WAIT) <= 0)
                 .orElseThrow(() -> ProblemException.ofField(
                         ProblemCode.MALFORMED_REQUEST,
                         "wait",
-                        "is a length of time up to " + LONGEST_WAIT.toMillis() + "ms, such as 400ms"));
+                        "must be a duration of at most " + MAX_WAIT.toMillis() + "ms, such as 400ms (got " + wait
+                                + ")"));
     }
 
-    private static Optional<Duration> length(String written) {
+    private static Optional<Duration> parseDuration(String text) {
         try {
-            return Optional.of(DurationStyle.detectAndParse(written));
+            return Optional.of(DurationStyle.detectAndParse(text));
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // It is none.
+            return Optional.empty(); // Not a valid duration.
         }
     }
 
-    private static Long bytes(String lag) {
+    private static Long parseLag(String lag) {
         return LagLimit.parse(lag).stream()
                 .boxed()
                 .findFirst()
                 .orElseThrow(() -> ProblemException.ofField(
-                        ProblemCode.MALFORMED_REQUEST, "lag", "is a size, such as 10MB, 16kB or a number of bytes"));
+                        ProblemCode.MALFORMED_REQUEST,
+                        "lag",
+                        "must be a size such as 10MB or 16kB, or a number of bytes (got " + lag + ")"));
     }
 }

@@ -2,67 +2,69 @@ package dev.holdfast.agent.probe;
 
 import java.util.Optional;
 
-/** The questions that load balancers ask, and when the answer is yes. */
+/** The probes that load balancers can send, and the conditions under which they pass. */
 enum RoleProbe {
-    /** Takes writes. */
+    /** The node accepts writes. */
     PRIMARY,
-    /** Takes writes of another cluster's primary only and hands them on: there is no such thing here, so never. */
+    /** The leader of a standby cluster. Holdfast has no such role, so this probe never passes. */
     STANDBY_LEADER,
-    /** A standby that streams, within the lag that was asked for. */
+    /** A streaming standby within the requested lag. */
     REPLICA,
-    /** Either of the two. */
+    /** The primary or a replica. */
     READ_ONLY,
-    /** A standby that commits wait for, or may wait for. */
+    /** A synchronous or quorum standby. */
     SYNC,
-    /** The primary, or a standby that commits wait for, or may wait for. */
+    /** The primary, or a synchronous or quorum standby. */
     READ_ONLY_SYNC,
-    /** A standby that no commit waits for. */
+    /** An asynchronous standby. */
     ASYNC,
-    /** PostgreSQL answers. */
+    /** PostgreSQL responds to queries. */
     HEALTH,
-    /** The agent does its work. */
+    /** The agent's supervisor is running. */
     LIVENESS,
-    /** PostgreSQL takes the connections that it is there for. */
+    /** PostgreSQL accepts the connections that its role requires. */
     READINESS;
 
     /**
-     * What is known of the node.
+     * The state of the node.
      *
-     * @param alive whether the agent has looked at the node lately
-     * @param answers whether PostgreSQL answers
-     * @param primary whether it is out of recovery, and the agent knows of nothing against its being the primary
-     * @param streaming whether it is a standby that streams
-     * @param lagBytes empty when it isn't known
+     * @param alive whether the agent has checked the node recently
+     * @param responsive whether PostgreSQL responds to queries
+     * @param primary whether it is out of recovery, and nothing contradicts its role as the primary
+     * @param streaming whether it is a streaming standby
+     * @param lagBytes empty if unknown
      */
-    record Situation(boolean alive, boolean answers, boolean primary, boolean streaming, Optional<Long> lagBytes) {}
+    record NodeFacts(boolean alive, boolean responsive, boolean primary, boolean streaming, Optional<Long> lagBytes) {}
 
-    /** Whether the answer depends on what the upstream says. */
-    boolean asksForSynchronousState() {
+    /** Returns whether the result depends on the {@code sync_state} that the upstream reports. */
+    boolean needsSyncState() {
         return this == SYNC || this == READ_ONLY_SYNC || this == ASYNC;
     }
 
     /**
-     * The answer.
+     * Evaluates the probe.
      *
-     * @param maximumLag in bytes; empty for any
-     * @param synchronous whether the upstream counts this standby as synchronous; empty when it isn't known
+     * @param maximumLag in bytes; empty for no limit
+     * @param synchronous whether the upstream counts this standby as synchronous; empty if unknown
      */
-    boolean isYes(Situation now, Optional<Long> maximumLag, Optional<Boolean> synchronous) {
-        if (!now.alive()) {
+    boolean passes(NodeFacts facts, Optional<Long> maximumLag, Optional<Boolean> synchronous) {
+        if (!facts.alive()) {
             return false;
         }
-        boolean replica = now.streaming()
+        boolean replica = facts.streaming()
                 && (maximumLag.isEmpty()
-                        || now.lagBytes().filter(lag -> lag <= maximumLag.get()).isPresent());
+                        || facts.lagBytes()
+                                .filter(lag -> lag <= maximumLag.get())
+                                .isPresent());
         return switch (this) {
-            case PRIMARY -> now.primary();
+            case PRIMARY -> facts.primary();
             case STANDBY_LEADER -> false;
             case REPLICA -> replica;
-            case READ_ONLY, READINESS -> now.primary() || replica;
+            case READ_ONLY, READINESS -> facts.primary() || replica;
             case SYNC -> replica && synchronous.orElse(false);
-            case READ_ONLY_SYNC -> now.primary() || (replica && synchronous.orElse(false));
+            case READ_ONLY_SYNC -> facts.primary() || (replica && synchronous.orElse(false));
             case ASYNC -> replica && !synchronous.orElse(true);
-            case HEALTH -> now.answers();
+            case HEALTH -> facts.responsive();
             case LIVENESS -> true;
         };
     }

@@ -13,16 +13,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The file that takes what a process prints. The process outlives the agent and keeps the file open, so it can't be replaced: what
- * is in it is copied, and it is emptied. The process appends, and goes on at the beginning.
+ * The file that receives a process's output. The process outlives the agent and keeps the file open, so rotation copies
+ * and truncates the file. The process writes in append mode, and so continues at the start.
  */
 public final class OutputFile {
 
-    /** In bytes. Holds the messages of days. */
-    public static final long LIMIT = 16L << 20;
+    /** In bytes. Enough for days of messages. */
+    public static final long MAX_SIZE = 16L << 20;
 
-    /** In bytes; more lines than anybody asks for at once. */
-    private static final int TAIL = 256 << 10;
+    /** In bytes. Enough for more lines than a caller requests at once. */
+    private static final int TAIL_SIZE = 256 << 10;
 
     private final Path file;
 
@@ -30,54 +30,55 @@ public final class OutputFile {
         this.file = file;
     }
 
-    /** The end of what was there when the file was last emptied. */
-    public Path older() {
+    /** Returns the file that holds the end of the output from before the last rotation. */
+    public Path rotatedFile() {
         return file.resolveSibling(file.getFileName() + ".1");
     }
 
-    /** Empties the file once it is too large. On a full disk what was in it is lost: others need the room. */
-    public void bound() throws IOException {
-        if (!Files.exists(file) || Files.size(file) <= LIMIT) {
+    /** Truncates the file if it is too large. If the disk is full, the old content is discarded to free the space. */
+    public void rotate() throws IOException {
+        if (!Files.exists(file) || Files.size(file) <= MAX_SIZE) {
             return;
         }
-        Files.deleteIfExists(older());
+        Files.deleteIfExists(rotatedFile());
         try (FileChannel output = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             try {
-                keep(output);
+                copyToRotatedFile(output);
             } finally {
                 output.truncate(0);
             }
         }
     }
 
-    private void keep(FileChannel output) throws IOException {
+    private void copyToRotatedFile(FileChannel output) throws IOException {
         try (FileChannel target = FileChannel.open(
-                older(),
+                rotatedFile(),
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(file)))) {
             long end = output.size();
-            long at = Math.max(0, end - LIMIT);
+            long at = Math.max(0, end - MAX_SIZE);
             long copied = 1;
-            while (copied > 0 && at < end) { // None is copied once the process itself has emptied the file.
+            while (copied > 0 && at < end) { // Zero if the process itself truncated the file.
                 copied = output.transferTo(at, end - at, target);
                 at += copied;
             }
         }
     }
 
-    /** The last lines, oldest first, also from before the file was last emptied. */
-    public List<String> lastLines(int most) throws IOException {
-        List<String> lines = end(file);
-        if (lines.size() < most && Files.exists(older())) {
-            lines = Stream.concat(end(older()).stream(), lines.stream()).toList();
+    /** Returns the last lines, oldest first, including lines from before the last rotation. */
+    public List<String> lastLines(int maxLines) throws IOException {
+        List<String> lines = readTail(file);
+        if (lines.size() < maxLines && Files.exists(rotatedFile())) {
+            lines = Stream.concat(readTail(rotatedFile()).stream(), lines.stream())
+                    .toList();
         }
-        return lines.subList(Math.max(0, lines.size() - most), lines.size());
+        return lines.subList(Math.max(0, lines.size() - maxLines), lines.size());
     }
 
-    private static List<String> end(Path file) throws IOException {
+    private static List<String> readTail(Path file) throws IOException {
         try (FileChannel output = FileChannel.open(file, StandardOpenOption.READ)) {
             long size = output.size();
-            ByteBuffer end = ByteBuffer.allocate((int) Math.min(TAIL, size));
+            ByteBuffer end = ByteBuffer.allocate((int) Math.min(TAIL_SIZE, size));
             output.position(size - end.capacity());
             while (end.hasRemaining() && output.read(end) >= 0) {}
             return new String(end.array(), 0, end.position(), StandardCharsets.UTF_8)

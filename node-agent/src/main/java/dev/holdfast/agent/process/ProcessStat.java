@@ -10,45 +10,49 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What {@code /proc} tells of a process.
+ * Fields of {@code /proc/PID/stat}.
  *
- * @param state a letter
- * @param group the number of its process group, which is that of the group's first process
- * @param started when, in ticks since the start of the machine; tells it from others that get its number after it
+ * @param state the state letter
+ * @param group the process group ID, which is the PID of the group's leader
+ * @param started the start time in ticks since boot, which distinguishes processes with the same PID
  */
 public record ProcessStat(char state, long group, long started) {
 
     private static final char ZOMBIE = 'Z';
 
-    /** Of the words behind the program's name, from 0. */
-    private static final int STATE = 0;
+    /** Zero-based indexes of the fields after the program name. */
+    private static final int STATE_FIELD = 0;
 
-    private static final int GROUP = 2;
+    private static final int GROUP_FIELD = 2;
 
-    private static final int STARTED = 19;
+    private static final int START_TIME_FIELD = 19;
 
     /**
-     * Empty when there is no such process, or the system hides it as another user's. One that can't be looked at for another reason,
-     * such as too many open files, is never taken for ended: that is an {@link UncheckedIOException}.
+     * Returns empty if the process does not exist, or is hidden because it belongs to another user. Other errors, such
+     * as too many open files, are never mistaken for an exit.
+     *
+     * @throws UncheckedIOException if the file exists but cannot be read
      */
     public static Optional<ProcessStat> of(long pid) {
         Path file = Path.of("/proc", Long.toString(pid), "stat");
-        // A channel would fail in a thread that is interrupted.
+        // A channel would fail in an interrupted thread.
         try (InputStream content = new FileInputStream(file.toFile())) {
             String text = new String(content.readAllBytes(), StandardCharsets.ISO_8859_1);
-            String[] words = text.substring(text.lastIndexOf(')') + 2).split(" ", -1);
+            String[] fields = text.substring(text.lastIndexOf(')') + 2).split(" ", -1);
             return Optional.of(new ProcessStat(
-                    words[STATE].charAt(0), Long.parseLong(words[GROUP]), Long.parseLong(words[STARTED])));
+                    fields[STATE_FIELD].charAt(0),
+                    Long.parseLong(fields[GROUP_FIELD]),
+                    Long.parseLong(fields[START_TIME_FIELD])));
         } catch (IOException e) {
             if (Files.exists(file)) {
-                throw new UncheckedIOException("process " + pid + " can't be looked at", e);
+                throw new UncheckedIOException("Cannot read the status of process " + pid, e);
             }
             return Optional.empty();
         }
     }
 
-    /** Whether it runs; one that has ended stays until its parent has noticed. */
-    public boolean lives() {
+    /** Returns false for a zombie, which has exited but has not been reaped. */
+    public boolean isAlive() {
         return state != ZOMBIE;
     }
 }

@@ -8,44 +8,49 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where systemd runs, a process that an agent starts belongs to the agent's unit and ends with it, unless it gets a unit of its own: a
- * scope, in which it also has its own place in {@code systemctl}.
+ * Runs a process in its own systemd scope, which {@code systemctl} lists separately. Otherwise the process would belong
+ * to the agent's unit and stop with it.
  */
 public final class SystemdScope {
 
-    /** Where systemd listens to root when it has started the machine. */
-    private static final Path MANAGER = Path.of("/run/systemd/private");
+    /** The socket on which systemd listens for root, if it is the init system. */
+    private static final Path MANAGER_SOCKET = Path.of("/run/systemd/private");
 
-    /** By default a unit weighs 100, which stands for one processor here. */
-    private static final int PER_WEIGHT = 10;
+    /** The default CPU weight of 100 corresponds to one CPU here. */
+    private static final int MILLICORES_PER_WEIGHT = 10;
 
-    private static final int HEAVIEST = 10_000;
+    private static final int MAX_WEIGHT = 10_000;
 
-    /** Each process gets a unit named after itself: what one has left running keeps its unit, and no second one may have that name. */
-    private static final String RUN = "exec systemd-run --scope --quiet --collect --unit=\"holdfast-$0-$$\" \"$@\"";
+    /**
+     * The unit name includes the PID, because leftover processes keep an earlier unit alive, and unit names must be
+     * unique.
+     */
+    private static final String RUN_IN_SCOPE =
+            "exec systemd-run --scope --quiet --collect --unit=\"holdfast-$0-$$\" \"$@\"";
 
     private SystemdScope() {}
 
     /**
-     * What to put before a command; it replaces itself by the command, so that the process id stays. Nothing where systemd doesn't run,
-     * and where the agent isn't root, whom alone systemd lets make units here.
+     * Returns a command prefix that replaces itself with the command, so the PID does not change. Empty if systemd is
+     * not running, or the agent is not root and so cannot create units.
      *
-     * @param name of the unit, without {@code holdfast-} and the process id after it
-     * @param cpu thousandths of a processor that it weighs as much as, while others want more
-     * @param memory bytes that it may not exceed
+     * @param name of the unit, without the {@code holdfast-} prefix and the PID suffix
+     * @param cpu the share under contention, in millicores
+     * @param memory the limit in bytes
      */
-    public static List<String> prefix(String name, Optional<Long> cpu, Optional<Long> memory) throws IOException {
-        return makesUnits(MANAGER, OrdinaryUser.isNeeded()) ? command(name, cpu, memory) : List.of();
+    public static List<String> commandPrefix(String name, Optional<Long> cpu, Optional<Long> memory)
+            throws IOException {
+        return canCreateUnits(MANAGER_SOCKET, UnprivilegedUser.isAgentRoot()) ? command(name, cpu, memory) : List.of();
     }
 
-    static boolean makesUnits(Path manager, boolean isRoot) {
+    static boolean canCreateUnits(Path manager, boolean isRoot) {
         return isRoot && Files.exists(manager);
     }
 
     static List<String> command(String name, Optional<Long> cpu, Optional<Long> memory) {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", RUN, name));
-        cpu.ifPresent(thousandths ->
-                command.add("--property=CPUWeight=" + Math.clamp(thousandths / PER_WEIGHT, 1, HEAVIEST)));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", RUN_IN_SCOPE, name));
+        cpu.ifPresent(millicores ->
+                command.add("--property=CPUWeight=" + Math.clamp(millicores / MILLICORES_PER_WEIGHT, 1, MAX_WEIGHT)));
         memory.ifPresent(bytes -> command.add("--property=MemoryMax=" + bytes));
         return List.copyOf(command);
     }

@@ -1,4 +1,4 @@
-/** Processes that outlive the agent: as whom they run, how they are found again, and what they print. */
+/** Support for processes that outlive the agent: selects their user, finds them again, and rotates their output. */
 @NullMarked
 package dev.holdfast.agent.process;
 

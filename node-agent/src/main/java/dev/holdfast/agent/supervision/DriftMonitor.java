@@ -1,11 +1,11 @@
 package dev.holdfast.agent.supervision;
 
-import dev.holdfast.agent.order.AgentRecord;
-import dev.holdfast.agent.order.Assignment;
-import dev.holdfast.agent.order.OrderDesk;
+import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.command.RoleAssignment;
 import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,32 +15,32 @@ public final class DriftMonitor {
     private static final Logger log = LoggerFactory.getLogger(DriftMonitor.class);
 
     private final PostgresEngine engine;
-    private final OrderDesk desk;
-    private final Guard guard;
+    private final CommandExecutor executor;
+    private final PostgresSupervisor supervisor;
 
-    public DriftMonitor(PostgresEngine engine, OrderDesk desk, Guard guard) {
+    public DriftMonitor(PostgresEngine engine, CommandExecutor executor, PostgresSupervisor supervisor) {
         this.engine = engine;
-        this.desk = desk;
-        this.guard = guard;
+        this.executor = executor;
+        this.supervisor = supervisor;
     }
 
     /** Runs one check. A check that fails is repeated by the next call. */
     public void check() {
-        AgentRecord record = desk.record();
+        AgentRecord record = executor.record();
         if (record.assignment().isEmpty()
                 || record.fenced().isPresent()
-                || guard.status().seen().isEmpty()) {
+                || supervisor.status().observation().isEmpty()) {
             return;
         }
         try {
             if (engine.hasSettingOverrides()) {
-                desk.whenIdle("remove overrides of managed settings", _ -> engine.removeSettingOverrides());
+                executor.runIfIdle("remove overrides of managed settings", _ -> engine.removeSettingOverrides());
             }
 
             engine.auditServer();
             if (record.servesAsPrimary()) {
                 engine.auditDurability(
-                        record.assignment().flatMap(Assignment::synchronous).orElse(Synchronous.NONE));
+                        record.assignment().flatMap(RoleAssignment::synchronous).orElse(SyncQuorum.NONE));
             }
 
         } catch (PostgresException e) {

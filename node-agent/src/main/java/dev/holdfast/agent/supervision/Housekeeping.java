@@ -6,29 +6,31 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what may take long, so that nothing that looks after the server waits for it. */
+/** Runs slow maintenance tasks, so that they do not delay the supervisor. */
 public final class Housekeeping {
 
     private static final Logger log = LoggerFactory.getLogger(Housekeeping.class);
 
     private final PostgresEngine engine;
-    private final Duration keepReplaced;
-    private final int keepReplacedCopies;
+    private final Duration retention;
+    private final int maxCopies;
 
     /**
-     * @param keepReplaced how long data are kept that a copy replaced
-     * @param keepReplacedCopies how many of them, at most
+     * Creates the tasks.
+     *
+     * @param retention how long replaced data directories are retained
+     * @param maxCopies the maximum number of retained directories
      */
-    public Housekeeping(PostgresEngine engine, Duration keepReplaced, int keepReplacedCopies) {
+    public Housekeeping(PostgresEngine engine, Duration retention, int maxCopies) {
         this.engine = engine;
-        this.keepReplaced = keepReplaced;
-        this.keepReplacedCopies = keepReplacedCopies;
+        this.retention = retention;
+        this.maxCopies = maxCopies;
     }
 
-    /** Keeps what PostgreSQL prints from filling the disk that the agent's record is on. */
-    public void boundServerLog() {
+    /** Prevents the server log from filling the disk that holds the agent record. */
+    public void rotateServerLog() {
         try {
-            engine.boundLog();
+            engine.rotateLog();
         } catch (PostgresException e) {
             log.warn("{}", e.getMessage());
         }
@@ -36,16 +38,16 @@ public final class Housekeeping {
 
     public void deleteReplaced() {
         try {
-            engine.deleteReplaced(keepReplaced, keepReplacedCopies);
+            engine.deleteReplaced(retention, maxCopies);
         } catch (PostgresException e) {
             log.warn("{}", e.getMessage());
         }
     }
 
-    /** Archives log that nobody else does since a primary was replaced. */
-    public void archiveWhatWasLeft() {
+    /** Archives WAL that PostgreSQL no longer archives after a primary was replaced. */
+    public void archiveLeftoverWal() {
         try {
-            engine.archiveWhatWasLeft();
+            engine.archiveLeftoverWal();
         } catch (PostgresException e) {
             log.info("{}", e.getMessage());
         } catch (InterruptedException e) {

@@ -1,21 +1,26 @@
 package dev.holdfast.agent.supervision;
 
 import dev.holdfast.agent.isolation.StandbyReplies;
-import dev.holdfast.agent.postgres.Observation;
+import dev.holdfast.agent.postgres.ServerObservation;
 import dev.holdfast.api.agent.PostgresState;
 import java.util.Optional;
 
 /**
- * What the last look at the node showed.
+ * The result of the supervisor's last check.
  *
- * @param at on the monotonic clock
- * @param detail why the state is what it is, for people; empty when there is nothing to say
- * @param seen empty when the server didn't answer
+ * @param observedAt on the monotonic clock
+ * @param detail a human-readable reason for the state, if there is one
+ * @param observation empty if the server did not respond
  */
 public record NodeStatus(
-        long at, PostgresState state, Optional<String> detail, Optional<Observation> seen, StandbyReplies replies) {
+        long observedAt,
+        PostgresState state,
+        Optional<String> detail,
+        Optional<ServerObservation> observation,
+        StandbyReplies replies) {
 
-    static NodeStatus unknown(long at) {
-        return new NodeStatus(at, PostgresState.STOPPED, Optional.empty(), Optional.empty(), StandbyReplies.NONE);
+    static NodeStatus unknown(long observedAt) {
+        return new NodeStatus(
+                observedAt, PostgresState.STOPPED, Optional.empty(), Optional.empty(), StandbyReplies.NONE);
     }
 }

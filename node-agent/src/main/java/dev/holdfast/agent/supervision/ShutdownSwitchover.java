@@ -1,7 +1,7 @@
 package dev.holdfast.agent.supervision;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.holdfast.agent.postgres.Patience;
+import dev.holdfast.agent.postgres.Poller;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
@@ -53,7 +53,7 @@ public final class ShutdownSwitchover {
     private final NodeId node;
     private final BooleanSupplier isPrimaryWithStandbys;
     private final LongSupplier nanoClock;
-    private final Patience.Pause pause;
+    private final Poller.Sleeper sleeper;
 
     /** @param isPrimaryWithStandbys whether the local server is a primary with at least one connected standby */
     public ShutdownSwitchover(
@@ -62,13 +62,13 @@ public final class ShutdownSwitchover {
             NodeId node,
             BooleanSupplier isPrimaryWithStandbys,
             LongSupplier nanoClock,
-            Patience.Pause pause) {
+            Poller.Sleeper sleeper) {
         this.control = control;
         this.cluster = cluster;
         this.node = node;
         this.isPrimaryWithStandbys = isPrimaryWithStandbys;
         this.nanoClock = nanoClock;
-        this.pause = pause;
+        this.sleeper = sleeper;
     }
 
     /**
@@ -99,7 +99,7 @@ public final class ShutdownSwitchover {
                 log.warn("No switchover completed within {} s; shutting down anyway", timeout.toSeconds());
                 return;
             }
-            pause.pause(POLL_INTERVAL);
+            sleeper.sleep(POLL_INTERVAL);
         }
     }
 }

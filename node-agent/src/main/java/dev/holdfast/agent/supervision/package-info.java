@@ -1,4 +1,4 @@
-/** Watching over the server and over the agent's own time. */
+/** Supervises the server, and detects pauses of the agent. */
 @NullMarked
 package dev.holdfast.agent.supervision;
 

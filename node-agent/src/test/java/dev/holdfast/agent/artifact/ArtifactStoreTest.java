@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ArtifactStoreTest {
 
-    private static final int MAXIMUM = 1000;
+    private static final int MAX_SIZE = 1000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private FileServer server;
     private ArtifactStore store;
@@ -36,7 +36,7 @@ class ArtifactStoreTest {
     @BeforeEach
     void start() throws IOException {
         server = new FileServer();
-        store = store(PATIENCE);
+        store = store(TIMEOUT);
     }
 
     @AfterEach
@@ -45,11 +45,11 @@ class ArtifactStoreTest {
     }
 
     private ArtifactStore store(Duration timeout) throws IOException {
-        return new ArtifactStore(folder, new Download(MAXIMUM, timeout));
+        return new ArtifactStore(directory, new HttpDownloader(MAX_SIZE, timeout));
     }
 
     @Test
-    void keepsWhatItHasDownloadedUntilNobodyNeedsIt() throws Exception {
+    void cachesArtifactUntilUnused() throws Exception {
         Artifact artifact = server.serve("/shop-1.sh", "echo hello");
         assertThat(store.find(artifact)).isEmpty();
 
@@ -63,13 +63,13 @@ class ArtifactStoreTest {
         store.deleteUnless(artifact.sha256()::equals);
         assertThat(file).exists();
         store.deleteUnless(_ -> false);
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void followsRedirects() throws Exception {
         Artifact artifact = server.serve("/new", "echo hello");
-        Artifact moved = server.answer("/old", "echo hello", exchange -> {
+        Artifact moved = server.serveWith("/old", "echo hello", exchange -> {
             exchange.getResponseHeaders().set("Location", artifact.url().toString());
             exchange.sendResponseHeaders(302, -1);
         });
@@ -78,7 +78,7 @@ class ArtifactStoreTest {
     }
 
     @Test
-    void whoeverWantsTheSameWaitsForOneDownload() throws Exception {
+    void concurrentFetchesShareOneDownload() throws Exception {
         Artifact artifact = server.serve("/shop-1.sh", "echo hello");
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Callable<Path> fetch = () -> store.fetch(artifact);
@@ -91,75 +91,76 @@ class ArtifactStoreTest {
     }
 
     @Test
-    void aFileWithAnotherDigestIsNotKept() {
+    void discardsFileWithWrongDigest() {
         Artifact served = server.serve("/shop-1.sh", "echo spoiled");
 
-        refuses(new Artifact(served.url(), "0".repeat(64)), "has the SHA-256 " + served.sha256() + ", and not 000");
+        assertFetchFails(
+                new Artifact(served.url(), "0".repeat(64)), "has SHA-256 " + served.sha256() + ", expected 000");
     }
 
     @Test
-    void tellsWhatTheServerAnswersAndNotWhatIsSecretInTheAddress() {
-        Artifact missing = server.answer("/shop-1.sh", "", exchange -> exchange.sendResponseHeaders(404, -1));
+    void reportsStatusAndRedactsUrl() {
+        Artifact missing = server.serveWith("/shop-1.sh", "", exchange -> exchange.sendResponseHeaders(404, -1));
 
-        refuses(
+        assertFetchFails(
                 new Artifact(URI.create(missing.url() + "?token=secret"), missing.sha256()),
-                "/shop-1.sh can't be downloaded: the server answers 404");
+                "/shop-1.sh: the server returned status 404");
     }
 
     @Test
-    void whatIsTooLargeIsNotDownloaded() {
-        String large = "x".repeat(MAXIMUM + 1);
-        refuses(server.serve("/announced", large), "it has 1001 bytes, and may have 1000");
+    void rejectsOversizedArtifact() {
+        String large = "x".repeat(MAX_SIZE + 1);
+        assertFetchFails(server.serve("/announced", large), "the size of 1001 bytes exceeds the limit of 1000");
 
-        Artifact endless = server.answer("/endless", large, exchange -> {
+        Artifact endless = server.serveWith("/endless", large, exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(large.getBytes(StandardCharsets.UTF_8));
         });
-        refuses(endless, "1000");
+        assertFetchFails(endless, "1000");
     }
 
     @Test
-    void whatTheDiskHasNoRoomForIsNotDownloaded() throws Exception {
-        store = new ArtifactStore(folder, new Download(Long.MAX_VALUE, PATIENCE));
+    void rejectsArtifactLargerThanFreeSpace() throws Exception {
+        store = new ArtifactStore(directory, new HttpDownloader(Long.MAX_VALUE, TIMEOUT));
 
-        refuses(server.beginning("/huge", 1L << 60), "are free on the disk of " + folder);
+        assertFetchFails(server.servePartialBody("/huge", 1L << 60), "are free in " + directory);
     }
 
     @Test
-    void aServerThatHangsIsGivenUp() throws Exception {
+    void timesOutOnUnresponsiveServer() throws Exception {
         store = store(Duration.ofSeconds(1));
 
-        refuses(server.silence("/silent"), "takes longer than 1 s");
-        refuses(server.beginning("/stuck", 11), "takes longer than 1 s");
+        assertFetchFails(server.serveNoResponse("/silent"), "timed out after 1 s");
+        assertFetchFails(server.servePartialBody("/stuck", 11), "timed out after 1 s");
     }
 
     @Test
-    void whoeverCallsADownloadOffLeavesNothingOfIt() throws Exception {
-        Artifact silent = server.silence("/silent");
+    void interruptedDownloadLeavesNoFile() throws Exception {
+        Artifact silent = server.serveNoResponse("/silent");
         Thread fetching = Thread.ofVirtual()
                 .start(() -> assertThatThrownBy(() -> store.fetch(silent)).isInstanceOf(InterruptedException.class));
-        Awaitility.await().atMost(PATIENCE).until(() -> server.requests() == 1);
+        Awaitility.await().atMost(TIMEOUT).until(() -> server.requests() == 1);
 
         fetching.interrupt();
 
-        assertThat(fetching.join(PATIENCE)).isTrue();
-        assertThat(folder).isEmptyDirectory();
+        assertThat(fetching.join(TIMEOUT)).isTrue();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void whatAKilledAgentLeftInPartIsDeleted() throws Exception {
-        Files.createTempFile(folder, "", ".draft");
+    void deletesPartialFilesOnStartup() throws Exception {
+        Files.createTempFile(directory, "", ".draft");
 
-        store = store(PATIENCE);
+        store = store(TIMEOUT);
 
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
-    private void refuses(Artifact artifact, String reason) {
+    private void assertFetchFails(Artifact artifact, String reason) {
         assertThatThrownBy(() -> store.fetch(artifact))
                 .isInstanceOf(ArtifactException.class)
                 .hasMessageContaining(reason)
                 .hasMessageNotContaining("secret");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 }

@@ -14,13 +14,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Serves artifacts to agents under test, well and badly. */
+/** An HTTP server that serves artifacts to agents under test, and can simulate faults. */
 public final class FileServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicInteger requests = new AtomicInteger();
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     public FileServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -28,26 +28,26 @@ public final class FileServer implements AutoCloseable {
         server.start();
     }
 
-    /** What the server does with a request. */
-    public interface Answer {
-        void to(HttpExchange exchange) throws IOException, InterruptedException;
+    /** Handles one request. */
+    public interface Handler {
+        void handle(HttpExchange exchange) throws IOException, InterruptedException;
     }
 
-    /** Serves a text, and tells where and under which digest. */
+    /** Serves the text, and returns an artifact with its URL and digest. */
     public Artifact serve(String path, String content) {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-        return answer(path, content, exchange -> {
+        return serveWith(path, content, exchange -> {
             exchange.sendResponseHeaders(200, bytes.length);
             exchange.getResponseBody().write(bytes);
         });
     }
 
-    /** The artifact that has the content, whatever the server answers. */
-    public Artifact answer(String path, String content, Answer answer) {
+    /** Registers the handler. The returned artifact has the digest of {@code content}, regardless of the response. */
+    public Artifact serveWith(String path, String content, Handler handler) {
         server.createContext(path, exchange -> {
             requests.incrementAndGet();
             try (exchange) {
-                answer.to(exchange);
+                handler.handle(exchange);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -56,18 +56,18 @@ public final class FileServer implements AutoCloseable {
                 URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path), TokenDirectory.sha256(content));
     }
 
-    /** The server takes the request, and is silent. */
-    public Artifact silence(String path) {
-        return answer(path, "silence", _ -> end.await());
+    /** Accepts the request and never responds. */
+    public Artifact serveNoResponse(String path) {
+        return serveWith(path, "silence", _ -> closed.await());
     }
 
-    /** The server begins to answer, and stops. */
-    public Artifact beginning(String path, long announced) {
-        return answer(path, "a beginning", exchange -> {
-            exchange.sendResponseHeaders(200, announced);
+    /** Sends the headers and one byte of the body, and then stalls. */
+    public Artifact servePartialBody(String path, long contentLength) {
+        return serveWith(path, "a beginning", exchange -> {
+            exchange.sendResponseHeaders(200, contentLength);
             exchange.getResponseBody().write('a');
             exchange.getResponseBody().flush();
-            end.await();
+            closed.await();
         });
     }
 
@@ -77,7 +77,7 @@ public final class FileServer implements AutoCloseable {
 
     @Override
     public void close() {
-        end.countDown();
+        closed.countDown();
         server.stop(0);
         threads.close();
     }

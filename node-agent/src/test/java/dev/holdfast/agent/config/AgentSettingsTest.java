@@ -17,17 +17,17 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class AgentSettingsTest {
 
     @Test
-    void hasTheseDefaults() {
-        AgentSettings settings = bound(Map.of());
+    void appliesDefaults() {
+        AgentSettings settings = bind(Map.of());
 
         assertThat(settings.stateDirectory()).isEqualTo(Path.of("data/agent"));
         assertThat(settings.timings().interval()).isEqualTo(Duration.ofMillis(200));
-        assertThat(settings.timings().repairPause()).isEqualTo(Duration.ofSeconds(5));
-        assertThat(settings.timings().isolation()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(settings.timings().confirmation()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(settings.keepReplaced()).isEqualTo(Duration.ofDays(1));
-        assertThat(settings.keepReplacedCopies()).isEqualTo(2);
-        assertThat(settings.orderWait()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(settings.timings().retryInterval()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(settings.timings().isolationTimeout()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(settings.timings().confirmationTimeout()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(settings.replacedDataRetention()).isEqualTo(Duration.ofDays(1));
+        assertThat(settings.replacedDataCopies()).isEqualTo(2);
+        assertThat(settings.commandWait()).isEqualTo(Duration.ofSeconds(1));
         assertThat(settings.stopWithAgent()).isFalse();
         assertThat(settings.freezeTolerance()).isEqualTo(Duration.ofSeconds(1));
         assertThat(settings.postgres())
@@ -57,22 +57,22 @@ class AgentSettingsTest {
     }
 
     @Test
-    void refusesARecordInsideTheDataThatAreReplaced() {
-        assertThatThrownBy(() -> bound(Map.of("holdfast.agent.state-directory", "/var/lib/pg/agent")))
+    void rejectsStateDirectoryInsideDataDirectory() {
+        assertThatThrownBy(() -> bind(Map.of("holdfast.agent.state-directory", "/var/lib/pg/agent")))
                 .isInstanceOf(BindException.class)
                 .rootCause()
                 .hasMessageContaining("state-directory");
     }
 
     @Test
-    void refusesAConfirmationThatComesAfterTheFence() {
-        assertThatThrownBy(() -> bound(Map.of("holdfast.agent.confirmation-timeout", "11s")))
+    void rejectsConfirmationTimeoutAboveIsolationTimeout() {
+        assertThatThrownBy(() -> bind(Map.of("holdfast.agent.confirmation-timeout", "11s")))
                 .isInstanceOf(BindException.class)
                 .rootCause()
                 .hasMessageContaining("isolation-timeout");
     }
 
-    private static AgentSettings bound(Map<String, String> properties) {
+    private static AgentSettings bind(Map<String, String> properties) {
         Map<String, String> all = new HashMap<>(Map.of(
                 "holdfast.agent.cluster", "orders",
                 "holdfast.agent.node", "db-1",

@@ -18,7 +18,7 @@ import org.springframework.util.unit.DataSize;
 class HostSettingsTest {
 
     @Test
-    void hasTheseDefaults() {
+    void appliesDefaults() {
         Binder binder = new Binder(new MapConfigurationPropertySource(Map.of("holdfast.agent.host", "host-1")));
 
         assertThat(binder.bindOrCreate("holdfast.agent", HostSettings.class))
@@ -32,7 +32,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void anAgentIsForAHostOrForAPostgresqlNode() {
+    void hostAndPostgresModesAreMutuallyExclusive() {
         MockEnvironment both = new MockEnvironment()
                 .withProperty("holdfast.agent.host", "host-1")
                 .withProperty("holdfast.agent.cluster", "orders");

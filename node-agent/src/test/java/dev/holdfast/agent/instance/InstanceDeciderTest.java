@@ -2,8 +2,8 @@ package dev.holdfast.agent.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agent.instance.InstanceDecider.Attempt;
-import dev.holdfast.agent.instance.InstanceDecider.Situation;
+import dev.holdfast.agent.instance.InstanceDecider.AttemptState;
+import dev.holdfast.agent.instance.InstanceDecider.Input;
 import dev.holdfast.agent.instance.InstanceDecider.Step;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,46 +18,47 @@ class InstanceDeciderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "NONE,        false, true,  FETCH",
-        "NONE,        true,  true,  START",
-        "NONE,        false, false, NOTHING",
-        "NONE,        true,  false, NOTHING",
-        "FETCHING,    false, true,  NOTHING",
-        "RUNNING,     true,  true,  NOTHING",
-        "LEFT_BEHIND, true,  true,  KILL",
-        "FAILED,      true,  true,  REST",
-        "FAILED,      false, false, REST"
+        "NONE,           false, true,  FETCH",
+        "NONE,           true,  true,  START",
+        "NONE,           false, false, NOTHING",
+        "NONE,           true,  false, NOTHING",
+        "FETCHING,       false, true,  NOTHING",
+        "RUNNING,        true,  true,  NOTHING",
+        "ORPHANS_REMAIN, true,  true,  KILL",
+        "FAILED,         true,  true,  BACK_OFF",
+        "FAILED,         false, false, BACK_OFF"
     })
-    void whatIsWantedIsBroughtToRun(Attempt attempt, boolean fetched, boolean rested, Step step) {
+    void startsDesiredInstance(AttemptState attempt, boolean fetched, boolean backoffElapsed, Step step) {
         assertThat(InstanceDecider.decide(
-                        new Situation(true, attempt, fetched, rested, Optional.empty(), STOP_TIMEOUT)))
+                        new Input(true, attempt, fetched, backoffElapsed, Optional.empty(), STOP_TIMEOUT)))
                 .isEqualTo(step);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "NONE,        ,   CLOSE",
-        "FETCHING,    ,   CLOSE",
-        "FAILED,      ,   CLOSE",
-        "FAILED,      5,  CLOSE",
-        "RUNNING,     ,   ASK_TO_END",
-        "RUNNING,     29, NOTHING",
-        "RUNNING,     30, KILL",
-        "LEFT_BEHIND, ,   ASK_TO_END",
-        "LEFT_BEHIND, 29, NOTHING",
-        "LEFT_BEHIND, 31, KILL"
+        "NONE,           ,   MARK_TERMINATED",
+        "FETCHING,       ,   MARK_TERMINATED",
+        "FAILED,         ,   MARK_TERMINATED",
+        "FAILED,         5,  MARK_TERMINATED",
+        "RUNNING,        ,   TERMINATE",
+        "RUNNING,        29, NOTHING",
+        "RUNNING,        30, KILL",
+        "ORPHANS_REMAIN, ,   TERMINATE",
+        "ORPHANS_REMAIN, 29, NOTHING",
+        "ORPHANS_REMAIN, 31, KILL"
     })
-    void whatIsNotWantedIsAskedToEndAndKilledWhenItTakesTooLong(Attempt attempt, Long askedSecondsAgo, Step step) {
-        Optional<Duration> asked = Optional.ofNullable(askedSecondsAgo).map(Duration::ofSeconds);
+    void terminatesInstanceAndKillsItAfterTimeout(AttemptState attempt, Long secondsSinceSigterm, Step step) {
+        Optional<Duration> sinceSigterm =
+                Optional.ofNullable(secondsSinceSigterm).map(Duration::ofSeconds);
 
-        assertThat(InstanceDecider.decide(new Situation(false, attempt, true, true, asked, STOP_TIMEOUT)))
+        assertThat(InstanceDecider.decide(new Input(false, attempt, true, true, sinceSigterm, STOP_TIMEOUT)))
                 .isEqualTo(step);
     }
 
     @Test
-    void pausesDoubleUpToAMinute() {
+    void backoffDoublesUpToOneMinute() {
         assertThat(IntStream.of(1, 2, 3, 4, 5, 6, 7, 8, Integer.MAX_VALUE)
-                        .mapToObj(InstanceDecider::pauseAfter)
+                        .mapToObj(InstanceDecider::backoffAfter)
                         .map(Duration::toSeconds))
                 .containsExactly(1L, 2L, 4L, 8L, 16L, 32L, 60L, 60L, 60L);
     }

@@ -20,75 +20,86 @@ class IsolationDeciderTest {
     private static final Duration SHORT = Duration.ofSeconds(1);
 
     @Test
-    void fencesOnlyWhenBothTheControlPlaneAndTheQuorumAreSilentForLong() {
-        assertThat(awake(1, LONG, Optional.of(LONG))).isEqualTo(Step.FENCE);
-        assertThat(awake(1, LONG, Optional.empty())).isEqualTo(Step.FENCE);
-        assertThat(awake(1, SHORT, Optional.of(LONG))).isEqualTo(Step.GO_ON);
-        assertThat(awake(1, LONG, Optional.of(SHORT))).isEqualTo(Step.GO_ON);
+    void fencesOnlyWhenControlPlaneAndQuorumAreBothUnreachable() {
+        assertThat(decideWithoutPause(1, LONG, Optional.of(LONG))).isEqualTo(Step.FENCE);
+        assertThat(decideWithoutPause(1, LONG, Optional.empty())).isEqualTo(Step.FENCE);
+        assertThat(decideWithoutPause(1, SHORT, Optional.of(LONG))).isEqualTo(Step.CONTINUE);
+        assertThat(decideWithoutPause(1, LONG, Optional.of(SHORT))).isEqualTo(Step.CONTINUE);
     }
 
     @Test
-    void neverFencesAPrimaryThatWaitsForNobody() {
-        assertThat(awake(0, LONG, Optional.empty())).isEqualTo(Step.GO_ON);
+    void neverFencesPrimaryWithoutSynchronousStandbys() {
+        assertThat(decideWithoutPause(0, LONG, Optional.empty())).isEqualTo(Step.CONTINUE);
     }
 
     @Test
-    void afterAFreezeAsksBeforeItJudgesByWhatItHeardBefore() {
+    void doesNotFenceImmediatelyAfterPause() {
         Duration justNow = Duration.ofMillis(10);
-        assertThat(afterFreeze(justNow, LONG, Optional.empty(), false, false)).isEqualTo(Step.GO_ON);
+        assertThat(decideAfterPause(justNow, LONG, Optional.empty(), false, false))
+                .isEqualTo(Step.CONTINUE);
     }
 
     @Test
-    void afterAFreezeKeepsClientsOutUntilConfirmedAndFencesInTheEnd() {
-        assertThat(afterFreeze(CONFIRMATION, LONG, Optional.empty(), false, false))
-                .isEqualTo(Step.KEEP_CLIENTS_OUT);
-        assertThat(afterFreeze(CONFIRMATION, LONG, Optional.empty(), false, true))
-                .isEqualTo(Step.GO_ON);
-        assertThat(afterFreeze(ISOLATION, LONG.plus(LONG), Optional.empty(), false, true))
+    void blocksClientsAndThenFencesIfUnconfirmedAfterPause() {
+        assertThat(decideAfterPause(CONFIRMATION, LONG, Optional.empty(), false, false))
+                .isEqualTo(Step.BLOCK_CLIENTS);
+        assertThat(decideAfterPause(CONFIRMATION, LONG, Optional.empty(), false, true))
+                .isEqualTo(Step.CONTINUE);
+        assertThat(decideAfterPause(ISOLATION, LONG.plus(LONG), Optional.empty(), false, true))
                 .isEqualTo(Step.FENCE);
     }
 
     @Test
-    void isConfirmedByTheQuorumOrByAControlPlaneThatNamesItsEpoch() {
-        assertThat(afterFreeze(CONFIRMATION, LONG, Optional.empty(), true, false))
+    void confirmsRoleByQuorumOrMatchingEpoch() {
+        assertThat(decideAfterPause(CONFIRMATION, LONG, Optional.empty(), true, false))
                 .isEqualTo(Step.CONFIRM);
-        assertThat(afterFreeze(CONFIRMATION, SHORT, Optional.of(SHORT), false, false))
+        assertThat(decideAfterPause(CONFIRMATION, SHORT, Optional.of(SHORT), false, false))
                 .isEqualTo(Step.CONFIRM);
     }
 
     @Test
-    void isNotConfirmedByWhatWasSaidBeforeTheFreezeOrNamesAnotherEpoch() {
-        assertThat(afterFreeze(CONFIRMATION, LONG, Optional.of(LONG), false, false))
-                .isEqualTo(Step.KEEP_CLIENTS_OUT);
-        assertThat(afterFreeze(CONFIRMATION, SHORT, Optional.empty(), false, false))
-                .isEqualTo(Step.KEEP_CLIENTS_OUT);
+    void ignoresConfirmationFromBeforePauseOrOtherEpoch() {
+        assertThat(decideAfterPause(CONFIRMATION, LONG, Optional.of(LONG), false, false))
+                .isEqualTo(Step.BLOCK_CLIENTS);
+        assertThat(decideAfterPause(CONFIRMATION, SHORT, Optional.empty(), false, false))
+                .isEqualTo(Step.BLOCK_CLIENTS);
     }
 
     @Test
-    void hearsAQuorumWhenSoManyHaveSaidSomethingNew() {
+    void countsOnlyNewRepliesTowardQuorum() {
         StandbyReplies replies = StandbyReplies.NONE
-                .seeing(Map.of("a", "1", "b", "1"), 100)
-                .seeing(Map.of("a", "2", "b", "1"), 200)
-                .seeing(Map.of("a", "2"), 300);
+                .withReplies(Map.of("a", "1", "b", "1"), 100)
+                .withReplies(Map.of("a", "2", "b", "1"), 200)
+                .withReplies(Map.of("a", "2"), 300);
 
-        assertThat(replies.quorumHeardAt(1, List.of("a", "b"))).contains(200L);
-        assertThat(replies.quorumHeardAt(2, List.of("a", "b"))).contains(100L);
-        assertThat(replies.quorumHeardAt(2, List.of("a", "c"))).isEmpty();
-        assertThat(replies.silence("b", 300)).contains(Duration.ofNanos(200));
+        assertThat(replies.lastQuorumReplyAt(1, List.of("a", "b"))).contains(200L);
+        assertThat(replies.lastQuorumReplyAt(2, List.of("a", "b"))).contains(100L);
+        assertThat(replies.lastQuorumReplyAt(2, List.of("a", "c"))).isEmpty();
+        assertThat(replies.sinceLastReply("b", 300)).contains(Duration.ofNanos(200));
     }
 
-    private static Step awake(int required, Duration control, Optional<Duration> quorum) {
+    private static Step decideWithoutPause(int required, Duration control, Optional<Duration> quorum) {
         return IsolationDecider.decide(
-                new PrimarySituation(required, control, Optional.empty(), quorum, Optional.empty(), false, false),
+                new PrimaryConnectivity(required, control, Optional.empty(), quorum, Optional.empty(), false, false),
                 ISOLATION,
                 CONFIRMATION);
     }
 
-    private static Step afterFreeze(
-            Duration awake, Duration control, Optional<Duration> confirmed, boolean proven, boolean closed) {
+    private static Step decideAfterPause(
+            Duration sincePause,
+            Duration control,
+            Optional<Duration> confirmed,
+            boolean quorumConfirmed,
+            boolean clientsBlocked) {
         return IsolationDecider.decide(
-                new PrimarySituation(
-                        1, control, confirmed, Optional.of(Duration.ZERO), Optional.of(awake), proven, closed),
+                new PrimaryConnectivity(
+                        1,
+                        control,
+                        confirmed,
+                        Optional.of(Duration.ZERO),
+                        Optional.of(sincePause),
+                        quorumConfirmed,
+                        clientsBlocked),
                 ISOLATION,
                 CONFIRMATION);
     }

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerLogTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void tellsTheLastLinesAndThatThereAreNone() throws Exception {
-        ServerLog log = new ServerLog(folder.resolve("postgres.log"));
-        log.bound();
-        assertThat(log.tail(2)).isEqualTo("(it can't be read)");
-        Files.writeString(folder.resolve("postgres.log"), "one\ntwo\nthree\n");
+    void returnsLastLinesOrPlaceholder() throws Exception {
+        ServerLog log = new ServerLog(directory.resolve("postgres.log"));
+        log.rotate();
+        assertThat(log.tail(2)).isEqualTo("(cannot read the log)");
+        Files.writeString(directory.resolve("postgres.log"), "one\ntwo\nthree\n");
         assertThat(log.tail(2)).isEqualTo("two / three");
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.agent.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.agent.probe.RoleProbe.Situation;
+import dev.holdfast.agent.probe.RoleProbe.NodeFacts;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -11,55 +11,56 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoleProbeTest {
 
-    private static final Situation PRIMARY = new Situation(true, true, true, false, Optional.empty());
+    private static final NodeFacts PRIMARY = new NodeFacts(true, true, true, false, Optional.empty());
 
-    private static final Situation REPLICA = new Situation(true, true, false, true, Optional.of(1000L));
+    private static final NodeFacts REPLICA = new NodeFacts(true, true, false, true, Optional.of(1000L));
 
-    private static final Situation CUT_OFF = new Situation(true, true, false, false, Optional.empty());
+    private static final NodeFacts DISCONNECTED = new NodeFacts(true, true, false, false, Optional.empty());
 
     @Test
-    void answersByRole() {
-        assertThat(yes(PRIMARY, Optional.empty()))
+    void passesByRole() {
+        assertThat(passingProbes(PRIMARY, Optional.empty()))
                 .isEqualTo("PRIMARY READ_ONLY READ_ONLY_SYNC HEALTH LIVENESS READINESS");
-        assertThat(yes(REPLICA, Optional.of(true)))
+        assertThat(passingProbes(REPLICA, Optional.of(true)))
                 .isEqualTo("REPLICA READ_ONLY SYNC READ_ONLY_SYNC HEALTH LIVENESS READINESS");
-        assertThat(yes(REPLICA, Optional.of(false))).isEqualTo("REPLICA READ_ONLY ASYNC HEALTH LIVENESS READINESS");
-        assertThat(yes(REPLICA, Optional.empty())).isEqualTo("REPLICA READ_ONLY HEALTH LIVENESS READINESS");
-        assertThat(yes(CUT_OFF, Optional.empty())).isEqualTo("HEALTH LIVENESS");
-        assertThat(yes(new Situation(false, true, true, true, Optional.of(0L)), Optional.of(true)))
+        assertThat(passingProbes(REPLICA, Optional.of(false)))
+                .isEqualTo("REPLICA READ_ONLY ASYNC HEALTH LIVENESS READINESS");
+        assertThat(passingProbes(REPLICA, Optional.empty())).isEqualTo("REPLICA READ_ONLY HEALTH LIVENESS READINESS");
+        assertThat(passingProbes(DISCONNECTED, Optional.empty())).isEqualTo("HEALTH LIVENESS");
+        assertThat(passingProbes(new NodeFacts(false, true, true, true, Optional.of(0L)), Optional.of(true)))
                 .isEmpty();
     }
 
     @Test
-    void aReplicaThatIsTooFarBehindOrDoesntKnowHowFarIsNone() {
-        assertThat(RoleProbe.REPLICA.isYes(REPLICA, Optional.of(1000L), Optional.empty()))
+    void replicaFailsWithExcessiveOrUnknownLag() {
+        assertThat(RoleProbe.REPLICA.passes(REPLICA, Optional.of(1000L), Optional.empty()))
                 .isTrue();
-        assertThat(RoleProbe.REPLICA.isYes(REPLICA, Optional.of(999L), Optional.empty()))
+        assertThat(RoleProbe.REPLICA.passes(REPLICA, Optional.of(999L), Optional.empty()))
                 .isFalse();
-        Situation unknown = new Situation(true, true, false, true, Optional.empty());
-        assertThat(RoleProbe.REPLICA.isYes(unknown, Optional.of(1L), Optional.empty()))
+        NodeFacts unknown = new NodeFacts(true, true, false, true, Optional.empty());
+        assertThat(RoleProbe.REPLICA.passes(unknown, Optional.of(1L), Optional.empty()))
                 .isFalse();
-        assertThat(RoleProbe.REPLICA.isYes(unknown, Optional.empty(), Optional.empty()))
+        assertThat(RoleProbe.REPLICA.passes(unknown, Optional.empty(), Optional.empty()))
                 .isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0", "1048576, 1048576", "16kB, 16384", "10MB, 10485760", "1 GB, 1073741824"})
-    void readsSizesAsPostgresqlWritesThem(String written, long bytes) {
-        assertThat(LagLimit.parse(written)).hasValue(bytes);
+    void parsesPostgresSizes(String text, long bytes) {
+        assertThat(LagLimit.parse(text)).hasValue(bytes);
     }
 
     @ParameterizedTest
     @CsvSource({"much", "-1", "10 XB", "999999999999999TB"})
-    void knowsWhatIsNoSize(String written) {
-        assertThat(LagLimit.parse(written)).isEmpty();
+    void rejectsInvalidSizes(String text) {
+        assertThat(LagLimit.parse(text)).isEmpty();
     }
 
-    private static String yes(Situation situation, Optional<Boolean> synchronous) {
+    private static String passingProbes(NodeFacts facts, Optional<Boolean> synchronous) {
         return String.join(
                 " ",
                 Arrays.stream(RoleProbe.values())
-                        .filter(probe -> probe.isYes(situation, Optional.empty(), synchronous))
+                        .filter(probe -> probe.passes(facts, Optional.empty(), synchronous))
                         .map(Enum::name)
                         .toList());
     }

@@ -13,29 +13,29 @@ import org.junit.jupiter.api.io.TempDir;
 class OutputFileTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void aFileThatIsTooLargeIsEmptiedUnderTheProcessThatGoesOnWriting() throws Exception {
-        Path file = folder.resolve("output.log");
+    void rotatesFileWhileProcessKeepsWriting() throws Exception {
+        Path file = directory.resolve("output.log");
         OutputFile output = new OutputFile(file);
         byte[] line = "x".repeat(1023).concat("\n").getBytes(StandardCharsets.UTF_8);
         try (OutputStream process = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            for (long written = 0; written < OutputFile.LIMIT; written += line.length) {
+            for (long written = 0; written < OutputFile.MAX_SIZE; written += line.length) {
                 process.write(line);
             }
-            output.bound();
-            assertThat(file).hasSize(OutputFile.LIMIT);
-            process.write("why it ends\n".getBytes(StandardCharsets.UTF_8));
-            assertThat(output.lastLines(1)).containsExactly("why it ends");
+            output.rotate();
+            assertThat(file).hasSize(OutputFile.MAX_SIZE);
+            process.write("before rotation\n".getBytes(StandardCharsets.UTF_8));
+            assertThat(output.lastLines(1)).containsExactly("before rotation");
 
-            output.bound();
-            process.write("it goes on\n".getBytes(StandardCharsets.UTF_8));
+            output.rotate();
+            process.write("after rotation\n".getBytes(StandardCharsets.UTF_8));
         }
 
-        assertThat(file).hasContent("it goes on");
-        assertThat(output.older()).hasSize(OutputFile.LIMIT);
-        assertThat(output.lastLines(1)).containsExactly("it goes on");
-        assertThat(output.lastLines(2)).containsExactly("why it ends", "it goes on");
+        assertThat(file).hasContent("after rotation");
+        assertThat(output.rotatedFile()).hasSize(OutputFile.MAX_SIZE);
+        assertThat(output.lastLines(1)).containsExactly("after rotation");
+        assertThat(output.lastLines(2)).containsExactly("before rotation", "after rotation");
     }
 }

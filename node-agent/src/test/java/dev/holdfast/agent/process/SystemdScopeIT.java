@@ -14,20 +14,21 @@ import org.junit.jupiter.api.io.TempDir;
 class SystemdScopeIT {
 
     @Test
-    void onlyRootHasUnitsMadeAndOnlyWhereSystemdRuns(@TempDir Path systemd) {
-        assertThat(SystemdScope.makesUnits(systemd, true)).isTrue();
-        assertThat(SystemdScope.makesUnits(systemd, false)).isFalse();
-        assertThat(SystemdScope.makesUnits(systemd.resolve("nothing"), true)).isFalse();
+    void createsUnitsOnlyAsRootUnderSystemd(@TempDir Path systemd) {
+        assertThat(SystemdScope.canCreateUnits(systemd, true)).isTrue();
+        assertThat(SystemdScope.canCreateUnits(systemd, false)).isFalse();
+        assertThat(SystemdScope.canCreateUnits(systemd.resolve("nothing"), true))
+                .isFalse();
     }
 
     @Test
-    void aUnitIsNamedAfterItsProcessAndHasTheLimitsOfItsInstance(@TempDir Path programs) throws IOException {
-        Path systemdRun = Files.writeString(programs.resolve("systemd-run"), "#!/bin/sh\necho $$ \"$@\"\n");
+    void unitHasPidInNameAndInstanceLimits(@TempDir Path binDir) throws IOException {
+        Path systemdRun = Files.writeString(binDir.resolve("systemd-run"), "#!/bin/sh\necho $$ \"$@\"\n");
         assertThat(systemdRun.toFile().setExecutable(true)).isTrue();
         List<String> command = new ArrayList<>(SystemdScope.command("shop-1", Optional.of(500L), Optional.of(1024L)));
         command.addAll(List.of("java", "-version"));
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().merge("PATH", programs.toString(), (before, own) -> own + ":" + before);
+        builder.environment().merge("PATH", binDir.toString(), (before, own) -> own + ":" + before);
         Process process = builder.start();
         assertThat(process.inputReader().readLine())
                 .isEqualTo(

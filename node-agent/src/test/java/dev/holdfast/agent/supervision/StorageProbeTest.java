@@ -31,7 +31,7 @@ class StorageProbeTest {
         }
     }
 
-    private void pass(int seconds, Runnable eachSecond) {
+    private void advance(int seconds, Runnable eachSecond) {
         for (int i = 0; i < seconds; i++) {
             now += Duration.ofSeconds(1).toNanos();
             probe.check();
@@ -41,31 +41,31 @@ class StorageProbeTest {
 
     @Test
     void reportsBlockedWriteAfterTimeoutUntilItCompletes() {
-        pass(10, () -> {});
+        advance(10, () -> {});
         assertThat(probe.stalledFor()).isEmpty();
-        pass(1, () -> {});
+        advance(1, () -> {});
         assertThat(probe.stalledFor()).contains(TIMEOUT.plusSeconds(1));
         assertThat(writes).hasSize(1);
-        pass(2, () -> writes.remove().run());
+        advance(2, () -> writes.remove().run());
         assertThat(probe.stalledFor()).isEmpty();
     }
 
     @Test
     void reportsWritesThatKeepFailing() {
         failing = true;
-        pass(11, () -> writes.remove().run());
+        advance(11, () -> writes.remove().run());
         assertThat(probe.stalledFor()).isPresent();
     }
 
     @Test
     void ignoresBusyDiskThatStillFlushesWal() {
-        pass(60, () -> flushed++);
+        advance(60, () -> flushed++);
         assertThat(probe.stalledFor()).isEmpty();
     }
 
     @Test
     void ignoresPauseOfWholeMachine() {
-        pass(1, () -> {});
+        advance(1, () -> {});
         now += Duration.ofMinutes(5).toNanos();
         probe.check();
         assertThat(probe.stalledFor()).isEmpty();

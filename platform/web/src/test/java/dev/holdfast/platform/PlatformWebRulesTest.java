@@ -3,28 +3,28 @@ package dev.holdfast.platform;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.holdfast.testing.HouseRules;
+import dev.holdfast.testing.ArchitectureRules;
 
-@AnalyzeClasses(packages = "dev.holdfast.platform", importOptions = HouseRules.MainClasses.class)
+@AnalyzeClasses(packages = "dev.holdfast.platform", importOptions = ArchitectureRules.MainClasses.class)
 class PlatformWebRulesTest {
     @ArchTest
-    static final ArchRule clocksAreInjected = HouseRules.TIME_CHANCE_AND_IDS_COME_FROM_OUTSIDE;
+    static final ArchRule clocksAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
 
     @ArchTest
-    static final ArchRule packagesNameFeatures = HouseRules.PACKAGES_NAME_FEATURES;
+    static final ArchRule packagesNameFeatures = ArchitectureRules.PACKAGES_ARE_NAMED_BY_FEATURE;
 
     @ArchTest
-    static final ArchRule settingsAreRecords = HouseRules.CONFIGURATION_IS_A_RECORD;
+    static final ArchRule settingsAreRecords = ArchitectureRules.CONFIGURATION_IS_A_RECORD;
 
     @ArchTest
-    static final ArchRule noValueAnnotations = HouseRules.NO_VALUE_ANNOTATIONS;
+    static final ArchRule noValueAnnotations = ArchitectureRules.NO_VALUE_ANNOTATIONS;
 
     @ArchTest
-    static final ArchRule noFieldInjection = HouseRules.NO_FIELD_INJECTION;
+    static final ArchRule noFieldInjection = ArchitectureRules.NO_FIELD_INJECTION;
 
     @ArchTest
-    static final ArchRule noStandardStreams = HouseRules.NOTHING_PRINTS;
+    static final ArchRule noStandardStreams = ArchitectureRules.NO_STANDARD_STREAMS;
 
     @ArchTest
-    static final ArchRule noServiceImports = HouseRules.importsNoOtherServiceThan("platform");
+    static final ArchRule noServiceImports = ArchitectureRules.importsNoOtherServiceThan("platform");
 }

@@ -1,4 +1,4 @@
-/** The control API as the quickstart uses it. */
+/** The quickstart's client for the control API. */
 @NullMarked
 package dev.holdfast.quickstart.control;
 

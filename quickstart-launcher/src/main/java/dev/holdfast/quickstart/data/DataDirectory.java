@@ -12,7 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of one quickstart, created readable by its owner only, and locked for as long as this object is open. */
+/**
+ * The data directory of one quickstart. It is created with owner-only permissions, and is locked while this object is
+ * open.
+ */
 public final class DataDirectory implements AutoCloseable {
 
     private final Path root;
@@ -24,12 +27,12 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the folder where it is missing, and locks it.
+     * Creates the directory if necessary, and locks it.
      *
-     * @throws InUseException when another quickstart runs on it
+     * @throws InUseException if another quickstart is using it
      */
-    public static DataDirectory open(Path wanted) throws IOException {
-        Path root = wanted.toAbsolutePath().normalize();
+    public static DataDirectory open(Path path) throws IOException {
+        Path root = path.toAbsolutePath().normalize();
         createOwnerOnly(root);
         createOwnerOnly(root.resolve("logs"));
         Path lockFile = root.resolve("lock");
@@ -50,7 +53,7 @@ public final class DataDirectory implements AutoCloseable {
             @Nullable FileLock lock = channel.tryLock();
             return lock != null;
         } catch (OverlappingFileLockException e) {
-            return false; // Held by this very process.
+            return false; // This process already holds the lock.
         }
     }
 
@@ -87,18 +90,18 @@ public final class DataDirectory implements AutoCloseable {
         return root.resolve("logs").resolve(process + ".log");
     }
 
-    /** Creates a folder that only the owner may enter, if it isn't there. */
-    public Path folder(String name) throws IOException {
-        Path folder = root.resolve(name);
-        createOwnerOnly(folder);
-        return folder;
+    /** Returns a subdirectory, and creates it with owner-only permissions if necessary. */
+    public Path subdirectory(String name) throws IOException {
+        Path directory = root.resolve(name);
+        createOwnerOnly(directory);
+        return directory;
     }
 
-    /** A folder that is there already keeps the rights that its owner has given it. */
-    private static void createOwnerOnly(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    /** An existing directory keeps its permissions. */
+    private static void createOwnerOnly(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
     }
 
@@ -107,14 +110,14 @@ public final class DataDirectory implements AutoCloseable {
         channel.close();
     }
 
-    /** Another quickstart runs on the same folder. */
+    /** Thrown when another quickstart is using the same directory. */
     public static final class InUseException extends IOException {
 
         private static final long serialVersionUID = 1L;
 
         InUseException(Path root, String holder) {
-            super("another quickstart" + (holder.isEmpty() ? "" : " (process " + holder + ")") + " runs on " + root
-                    + ". Stop it, or run a second one beside it: ./quickstart --data-dir OTHER --port-offset 1000");
+            super("another quickstart" + (holder.isEmpty() ? "" : " (process " + holder + ")") + " is using " + root
+                    + ". Stop it, or start a second one: ./quickstart --data-dir OTHER --port-offset 1000");
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 
-/** Tells files apart by their contents. */
+/** Computes checksums of files. */
 public final class Digest {
 
     private Digest() {}
@@ -27,12 +27,12 @@ public final class Digest {
         return Long.toHexString(contents.getValue());
     }
 
-    /** The SHA-256 of the file, in hexadecimal. */
+    /** Returns the SHA-256 of the file, in hexadecimal. */
     public static String of(Path file) throws IOException {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

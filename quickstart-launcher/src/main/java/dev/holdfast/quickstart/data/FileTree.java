@@ -7,18 +7,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Folders with all that is in them. */
+/** Operations on directory trees. */
 public final class FileTree {
 
     private FileTree() {}
 
-    /** Deletes the folder, if there is one. Links are deleted, not followed. */
-    public static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
+    /** Deletes the directory recursively, if it exists. Symbolic links are deleted, not followed. */
+    public static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
             return;
         }
         List<Path> deepestFirst;
-        try (Stream<Path> paths = Files.walk(folder)) {
+        try (Stream<Path> paths = Files.walk(directory)) {
             deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();
         }
         for (Path path : deepestFirst) {

@@ -11,22 +11,22 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Writes files whole or not at all, readable by their owner only from the first byte. */
+/** Writes files atomically, with owner-only permissions from the moment of creation. */
 public final class OwnerOnlyFile {
 
     private OwnerOnlyFile() {}
 
     /** Replaces the file's content atomically: a reader sees the old text or the new one. */
     public static void write(Path file, String content) throws IOException {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(draft);
+        Path tempFile = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(tempFile);
         try (FileChannel channel = FileChannel.open(
-                draft,
+                tempFile,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
             Channels.newOutputStream(channel).write(content.getBytes(StandardCharsets.UTF_8));
-            channel.force(true); // Or a power cut could leave the new name with no content.
+            channel.force(true); // Otherwise a power failure could leave an empty file after the rename.
         }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

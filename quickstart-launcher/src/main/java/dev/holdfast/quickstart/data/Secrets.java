@@ -13,10 +13,12 @@ import java.util.function.Supplier;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The tokens and passwords of one quickstart: made up once, then kept in a file that only its owner reads. */
+/**
+ * The tokens and passwords of one quickstart. Each is generated once and stored in a file that only its owner can read.
+ */
 public final class Secrets {
 
-    /** Names of the tokens for people; each has the scope of its name. */
+    /** Names of the user tokens. Each has the scope of the same name. */
     public static final String ADMIN = "admin";
 
     public static final String OPERATE = "operate";
@@ -44,9 +46,9 @@ public final class Secrets {
     }
 
     /**
-     * Reads the secrets kept in the file, if there is one.
+     * Loads the secrets from the file, if it exists.
      *
-     * @param random makes up a new secret of letters, digits, hyphens and underscores
+     * @param random generates a secret of letters, digits, hyphens and underscores
      */
     public static Secrets open(Path file, Supplier<String> random) throws IOException {
         Map<String, String> values = Files.exists(file)
@@ -55,7 +57,7 @@ public final class Secrets {
         return new Secrets(file, random, values);
     }
 
-    /** The secret of that name; the same one at every call and every start. */
+    /** Returns the named secret, which stays the same across calls and restarts. */
     public synchronized String get(String name) throws IOException {
         if (!values.containsKey(name)) {
             values.put(name, random.get());
@@ -65,14 +67,14 @@ public final class Secrets {
         return values.get(name);
     }
 
-    /** SHA-256 in hexadecimal, as services are given tokens. */
+    /** Returns the secret's SHA-256 in hexadecimal, the form in which services are configured with tokens. */
     public String hash(String name) throws IOException {
         try {
             byte[] digest =
                     MessageDigest.getInstance("SHA-256").digest(get(name).getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The folder that a quickstart keeps everything in: its lock, its secrets, its logs. */
+/** The quickstart's data directory, with its lock, secrets and logs. */
 @NullMarked
 package dev.holdfast.quickstart.data;
 

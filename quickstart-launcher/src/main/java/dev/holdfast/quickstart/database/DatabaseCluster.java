@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.database;
 
-import dev.holdfast.quickstart.control.ControlApi;
+import dev.holdfast.quickstart.control.ControlApiClient;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.region.Layout;
@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The cluster {@code db}. Declared when it isn't there; what a user has changed since is left as it is, except that addresses
- * follow the ports of this start.
+ * Declares the cluster {@code db} if it does not exist. Later changes by the user are preserved, except that addresses
+ * are updated to the current ports.
  */
 public final class DatabaseCluster {
 
@@ -28,23 +28,23 @@ public final class DatabaseCluster {
 
     private static final String PATH = "/api/v1/clusters/" + ID;
 
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final ControlApi api;
+    private final ControlApiClient api;
     private final Ports ports;
     private final Layout layout;
     private final LongSupplier nanoClock;
 
-    public DatabaseCluster(ControlApi api, Ports ports, Layout layout, LongSupplier nanoClock) {
+    public DatabaseCluster(ControlApiClient api, Ports ports, Layout layout, LongSupplier nanoClock) {
         this.api = api;
         this.ports = ports;
         this.layout = layout;
         this.nanoClock = nanoClock;
     }
 
-    /** Declares it when it is missing and corrects addresses; otherwise changes nothing. Its region must be there. */
+    /** Declares the cluster if it is missing, and otherwise only updates its addresses. Its region must exist. */
     public void declare() throws IOException, InterruptedException {
         Optional<JsonNode> existing = api.get(PATH);
         if (existing.isEmpty()) {
@@ -52,7 +52,7 @@ public final class DatabaseCluster {
             return;
         }
         ObjectNode declaration = (ObjectNode) existing.get().path("declaration").deepCopy();
-        if (correctAddresses(declaration)) {
+        if (updateAddresses(declaration)) {
             api.put(
                     PATH,
                     declaration,
@@ -61,22 +61,22 @@ public final class DatabaseCluster {
     }
 
     /**
-     * Waits until there is a primary whose standbys acknowledge writes, or need not.
+     * Waits until there is a primary with synchronous standbys, or with async durability.
      *
-     * @throws IOException when that takes longer than the limit; the message says what it waits for
+     * @throws IOException on timeout, with the cluster's explanation
      */
     public void awaitPrimary(Duration limit) throws IOException, InterruptedException {
         long deadline = nanoClock.getAsLong() + limit.toNanos();
         while (api.get(PATH + "/primary")
                 .filter(primary -> primary.path("phase").asString().equals("STEADY")
-                        && (primary.path("claimed").path("required").asInt() > 0
+                        && (primary.path("guaranteed").path("required").asInt() > 0
                                 || primary.path("durability").asString().equals("ASYNC")))
                 .isEmpty()) {
             if (nanoClock.getAsLong() - deadline > 0) {
-                throw new IOException("the cluster \"" + ID + "\" has no primary that is followed: "
-                        + api.get(PATH + "/explain").map(JsonNode::toString).orElse("it is gone"));
+                throw new IOException("timed out waiting for a primary with standbys in the cluster \"" + ID + "\": "
+                        + api.get(PATH + "/explain").map(JsonNode::toString).orElse("the cluster was deleted"));
             }
-            new CountDownLatch(1).await(POLL.toMillis(), TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -99,7 +99,7 @@ public final class DatabaseCluster {
                     throw new IOException("cannot connect to the cluster \"" + ID + "\": " + e.getMessage(), e);
                 }
             }
-            new CountDownLatch(1).await(POLL.toMillis(), TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -110,7 +110,7 @@ public final class DatabaseCluster {
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
             declareAddresses(nodes.addObject().put("id", DatabaseNodes.name(number)), number)
                     .put("region", layout.regionOfDatabase(number))
-                    .put("zone", layout.isSpread() ? "a" : SampleNodes.zone(number));
+                    .put("zone", layout.isMultiRegion() ? "a" : SampleNodes.zone(number));
         }
         return cluster;
     }
@@ -124,8 +124,8 @@ public final class DatabaseCluster {
                 .put("agent", "127.0.0.1:" + ports.agent(number));
     }
 
-    /** Returns whether there was anything to correct. */
-    private boolean correctAddresses(ObjectNode declaration) {
+    /** Returns whether any address changed. */
+    private boolean updateAddresses(ObjectNode declaration) {
         JsonNode before = declaration.deepCopy();
         if (declaration.path("postgresql").path("listeners") instanceof ObjectNode listeners) {
             declareListeners(listeners);

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes of the sample database. Each is an agent, which runs a PostgreSQL server of its own. */
+/** The nodes of the sample database. Each is an agent that runs its own PostgreSQL server. */
 public final class DatabaseNodes {
 
     /** The superuser of the agents. */
@@ -18,7 +18,7 @@ public final class DatabaseNodes {
 
     private DatabaseNodes() {}
 
-    /** The name of the node with that number, from 1; its agent's process has the same name. */
+    /** Returns the name of the node and of its agent process. Numbers start at 1. */
     public static String name(int number) {
         return "db-" + number;
     }
@@ -32,12 +32,12 @@ public final class DatabaseNodes {
     }
 
     /**
-     * The settings of the agent with that number.
+     * Returns the settings of the agent with this number.
      *
-     * @param programs the folder with {@code postgres} and {@code initdb}
+     * @param binDir the directory with {@code postgres} and {@code initdb}
      */
     public static Map<String, Object> settings(
-            int number, DataDirectory data, Secrets secrets, Ports ports, Path programs) throws IOException {
+            int number, DataDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
         String node = name(number);
         Map<String, Object> settings = new HashMap<>();
         settings.put("server.port", ports.agent(number));
@@ -45,12 +45,12 @@ public final class DatabaseNodes {
         settings.put("holdfast.agent.node", node);
         settings.put(
                 "holdfast.agent.state-directory",
-                data.folder(node).resolve("agent").toString());
+                data.subdirectory(node).resolve("agent").toString());
         settings.put("holdfast.agent.stop-with-agent", true);
         settings.put(
                 "holdfast.agent.postgres.data-directory",
-                data.folder(node).resolve("data").toString());
-        settings.put("holdfast.agent.postgres.programs", programs.toString());
+                data.subdirectory(node).resolve("data").toString());
+        settings.put("holdfast.agent.postgres.bin-dir", binDir.toString());
         settings.put("holdfast.agent.postgres.port", ports.database(number));
         settings.put("holdfast.agent.postgres.listen-addresses", "127.0.0.1");
         settings.put("holdfast.agent.postgres.replication-networks", List.of("127.0.0.1/32"));

@@ -16,32 +16,31 @@ import java.util.concurrent.TimeUnit;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Writes a row into the sample database twenty times a second, through the gateway, and keeps count of those that were
- * acknowledged. When writes were not answered for a while it says for how long, and looks whether every acknowledged row is
- * still there.
+ * Writes 20 rows per second to the sample database through the gateway, and tracks which ones were acknowledged. After
+ * a write outage, it prints the duration and verifies that every acknowledged row still exists.
  */
 public final class Ledger {
 
-    /** The password comes this way, so that no process list shows it. */
+    /** The password is passed in the environment, so that process lists do not show it. */
     static final String PASSWORD_VARIABLE = "LEDGER_PASSWORD";
 
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration WRITE_INTERVAL = Duration.ofMillis(50);
 
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    /** What is shorter is no interruption worth telling. */
-    private static final Duration NOTICEABLE = Duration.ofMillis(500);
+    /** Shorter interruptions are not reported. */
+    private static final Duration MIN_REPORTED_OUTAGE = Duration.ofMillis(500);
 
-    private static final int CONNECT_SECONDS = 60;
+    private static final int CONNECT_TIMEOUT_SECONDS = 60;
 
-    /** A primary that is frozen answers nothing; the gateway ends its connections when there is another one. */
-    private static final int SOCKET_SECONDS = 30;
+    /** A frozen primary never responds. The gateway closes its connections when there is a new primary. */
+    private static final int SOCKET_TIMEOUT_SECONDS = 30;
 
     private final PGSimpleDataSource database = new PGSimpleDataSource();
-    private final UUID run = UUID.randomUUID();
+    private final UUID runId = UUID.randomUUID();
     private final BitSet acknowledged = new BitSet();
     private int next;
-    private long lastAnswer = System.nanoTime();
+    private long lastWriteAt = System.nanoTime();
 
     private Ledger(int port, String password) {
         database.setServerNames(new String[] {"127.0.0.1"});
@@ -49,38 +48,38 @@ public final class Ledger {
         database.setDatabaseName("postgres");
         database.setUser(DatabaseNodes.USER);
         database.setPassword(password);
-        database.setLoginTimeout(CONNECT_SECONDS);
-        database.setSocketTimeout(SOCKET_SECONDS);
+        database.setLoginTimeout(CONNECT_TIMEOUT_SECONDS);
+        database.setSocketTimeout(SOCKET_TIMEOUT_SECONDS);
         database.setApplicationName("ledger");
     }
 
-    /** Argument: the port of the way to the primary. */
+    /** Runs the ledger. The argument is the port of the gateway's read-write listener. */
     public static void main(String[] arguments) throws InterruptedException {
         if (arguments.length != 1) {
             System.err.println("usage: Ledger PORT");
             System.exit(2);
         }
-        new Ledger(Integer.parseInt(arguments[0]), System.getenv(PASSWORD_VARIABLE)).write();
+        new Ledger(Integer.parseInt(arguments[0]), System.getenv(PASSWORD_VARIABLE)).writeForever();
     }
 
-    private void write() throws InterruptedException {
-        String trouble = "";
+    private void writeForever() throws InterruptedException {
+        String lastError = "";
         while (true) {
             try (Connection connection = database.getConnection()) {
-                prepare(connection);
-                trouble = "";
-                insert(connection);
+                createTable(connection);
+                lastError = "";
+                insertRows(connection);
             } catch (SQLException e) {
-                if (!trouble.equals(e.getMessage())) {
-                    trouble = String.valueOf(e.getMessage());
-                    say("not answered: " + trouble.lines().findFirst().orElse(""));
+                if (!lastError.equals(e.getMessage())) {
+                    lastError = String.valueOf(e.getMessage());
+                    print("write failed: " + lastError.lines().findFirst().orElse(""));
                 }
-                pause(RETRY_PAUSE);
+                sleep(RETRY_DELAY);
             }
         }
     }
 
-    private static void prepare(Connection connection) throws SQLException {
+    private static void createTable(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(
                     "CREATE TABLE IF NOT EXISTS public.sample_ledger (run uuid, number integer, at timestamptz DEFAULT now(),"
@@ -88,11 +87,11 @@ public final class Ledger {
         }
     }
 
-    /** Until the connection breaks. */
-    private void insert(Connection connection) throws SQLException, InterruptedException {
+    /** Inserts rows until the connection fails. */
+    private void insertRows(Connection connection) throws SQLException, InterruptedException {
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO public.sample_ledger (run, number) VALUES (?, ?)")) {
-            insert.setObject(1, run);
+            insert.setObject(1, runId);
             while (true) {
                 int number = next++;
                 insert.setInt(2, number);
@@ -100,26 +99,26 @@ public final class Ledger {
                 if (insert.getWarnings() == null) {
                     acknowledged.set(number);
                 } else {
-                    // Such as a wait for standbys that was cut short: the row may be on one node alone.
-                    say("answered with a warning, not counted: "
+                    // For example, the wait for standbys was canceled, so the row may exist on only one node.
+                    print("commit returned a warning and is not counted: "
                             + insert.getWarnings().getMessage());
                     insert.clearWarnings();
                 }
-                Duration silence = Duration.ofNanos(System.nanoTime() - lastAnswer);
-                if (number > 0 && silence.compareTo(NOTICEABLE) > 0) {
-                    say("writes were not answered for %d ms; %s".formatted(silence.toMillis(), verified(connection)));
+                Duration gap = Duration.ofNanos(System.nanoTime() - lastWriteAt);
+                if (number > 0 && gap.compareTo(MIN_REPORTED_OUTAGE) > 0) {
+                    print("writes were unavailable for %d ms; %s".formatted(gap.toMillis(), verifyRows(connection)));
                 }
-                lastAnswer = System.nanoTime();
-                pause(PAUSE);
+                lastWriteAt = System.nanoTime();
+                sleep(WRITE_INTERVAL);
             }
         }
     }
 
-    private String verified(Connection connection) throws SQLException {
+    private String verifyRows(Connection connection) throws SQLException {
         BitSet missing = (BitSet) acknowledged.clone();
         try (PreparedStatement select =
                 connection.prepareStatement("SELECT number FROM public.sample_ledger WHERE run = ?")) {
-            select.setObject(1, run);
+            select.setObject(1, runId);
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
                     missing.clear(rows.getInt(1));
@@ -127,15 +126,15 @@ public final class Ledger {
             }
         }
         return missing.isEmpty()
-                ? "all " + acknowledged.cardinality() + " acknowledged rows are there"
+                ? "all " + acknowledged.cardinality() + " acknowledged rows are present"
                 : missing.cardinality() + " acknowledged rows ARE MISSING: " + missing;
     }
 
-    private static void pause(Duration duration) throws InterruptedException {
+    private static void sleep(Duration duration) throws InterruptedException {
         new CountDownLatch(1).await(duration.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static void say(String text) {
+    private static void print(String text) {
         System.out.println(LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS) + " " + text);
     }
 }

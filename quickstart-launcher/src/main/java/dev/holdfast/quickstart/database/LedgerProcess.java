@@ -12,17 +12,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** How the {@link Ledger} is run. */
+/** Defines the process that runs the {@link Ledger}. */
 public final class LedgerProcess {
 
     public static final String NAME = "ledger";
 
     private LedgerProcess() {}
 
-    /** @param jar the quickstart's own, in which {@link Ledger} is */
+    /**
+     * Returns the process definition.
+     *
+     * @param jar the launcher's jar, which contains {@link Ledger}
+     */
     public static ProcessDefinition definition(Path jar, DataDirectory data, Secrets secrets, Ports ports)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of(Jvm.program()));
+        List<String> command = new ArrayList<>(List.of(Jvm.executable()));
         command.addAll(Jvm.COMMON_OPTIONS);
         command.addAll(List.of("-Xmx64m", "-Xmn4m", "-XX:TieredStopAtLevel=1"));
         command.addAll(

@@ -1,4 +1,4 @@
-/** The sample database of the quickstart: three PostgreSQL nodes with their agents, and somebody who writes into it. */
+/** The quickstart's sample database: three PostgreSQL nodes with their agents, and a client that writes to it. */
 @NullMarked
 package dev.holdfast.quickstart.database;
 

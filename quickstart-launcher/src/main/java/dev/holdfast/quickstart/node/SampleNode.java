@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One node of the sample cluster. Answers every request with its name, {@code /health} for the checks, and {@code
- * /slow?ms=N} with a body that takes that long. {@code POST /faults?status=503} makes it answer everything but its checks
- * with that status, {@code ?health=503} its checks only, {@code ?status=none} and {@code ?health=none} end that; {@code
- * GET /faults} tells how many requests and checks it has answered.
+ * One node of the sample cluster. It responds to every request with its name. {@code /health} serves health checks, and
+ * {@code /slow?ms=N} sends a body that takes N ms.
+ *
+ * <p>{@code POST /faults?status=503} makes it return that status for everything except health checks, and
+ * {@code ?health=503} for health checks only. {@code ?status=none} and {@code ?health=none} clear the faults.
+ * {@code GET /faults} returns the number of requests and of faulty responses.
  */
 public final class SampleNode {
 
@@ -25,18 +27,18 @@ public final class SampleNode {
 
     private static final int MAX_SLOW_MILLIS = 120_000;
 
-    /** How long requests in progress may take when the node is asked to end. */
-    private static final int STOP_SECONDS = 10;
+    /** How long in-flight requests may take during shutdown. */
+    private static final int DRAIN_SECONDS = 10;
 
     private final String name;
     private final String zone;
     private final HttpServer server;
     private final AtomicLong requests = new AtomicLong();
-    private final AtomicLong faultyAnswers = new AtomicLong();
+    private final AtomicLong faultyResponses = new AtomicLong();
     private volatile Optional<Integer> fault = Optional.empty();
     private volatile Optional<Integer> healthFault = Optional.empty();
 
-    /** Binds the port; 0 takes a free one. */
+    /** Binds the port. Port 0 selects a free one. */
     public SampleNode(String name, String zone, int port) throws IOException {
         this(name, zone, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
@@ -46,7 +48,7 @@ public final class SampleNode {
         this.zone = zone;
         this.server = HttpServer.create(address, 1024);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
     }
 
     /**
@@ -68,52 +70,52 @@ public final class SampleNode {
                 .flatMap(SampleNode::statusOrNone);
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop));
         node.start();
-        System.out.println(node.name + " listens on port " + node.port());
+        System.out.println(node.name + " is listening on port " + node.port());
     }
 
     public void start() {
         server.start();
     }
 
-    /** Takes no new connections and lets requests in progress end. */
+    /** Stops accepting connections, and drains in-flight requests. */
     public void stop() {
-        server.stop(STOP_SECONDS);
+        server.stop(DRAIN_SECONDS);
     }
 
     public int port() {
         return server.getAddress().getPort();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
             exchange.getResponseHeaders().set("x-served-by", name);
             switch (exchange.getRequestURI().getPath()) {
                 case "/health" -> send(exchange, healthFault.orElse(200), "checked\n");
-                case "/faults" -> answerFaults(exchange);
+                case "/faults" -> handleFaults(exchange);
                 case "/slow" -> sendSlowly(exchange);
-                default -> sendUsual(exchange);
+                default -> sendDefault(exchange);
             }
         }
     }
 
-    private void sendUsual(HttpExchange exchange) throws IOException {
+    private void sendDefault(HttpExchange exchange) throws IOException {
         requests.incrementAndGet();
         Optional<Integer> current = fault;
         if (current.isPresent()) {
-            faultyAnswers.incrementAndGet();
-            send(exchange, current.get(), name + " answers with " + current.get() + ", as it was told\n");
+            faultyResponses.incrementAndGet();
+            send(exchange, current.get(), name + " responds with " + current.get() + " (injected fault)\n");
         } else {
             send(exchange, 200, "Hello from " + name + " in zone " + zone + "\n");
         }
     }
 
-    private void answerFaults(HttpExchange exchange) throws IOException {
+    private void handleFaults(HttpExchange exchange) throws IOException {
         if (exchange.getRequestMethod().equals("GET")) {
             send(
                     exchange,
                     200,
-                    "{\"requests\": %d, \"faultyAnswers\": %d}\n".formatted(requests.get(), faultyAnswers.get()));
+                    "{\"requests\": %d, \"faultyResponses\": %d}\n".formatted(requests.get(), faultyResponses.get()));
             return;
         }
         Optional<String> status = parameter(exchange, "status").filter(SampleNode::isStatusOrNone);
@@ -124,7 +126,7 @@ public final class SampleNode {
         }
         status.ifPresent(value -> fault = statusOrNone(value));
         health.ifPresent(value -> healthFault = statusOrNone(value));
-        send(exchange, 200, name + " does so from now on\n");
+        send(exchange, 200, name + " updated its fault settings\n");
     }
 
     private static Optional<Integer> statusOrNone(String value) {
@@ -135,26 +137,26 @@ public final class SampleNode {
         return status.equals(NO_FAULT) || status.matches("[45]\\d\\d");
     }
 
-    /** Begins the answer at once and ends it later, as a download would. */
+    /** Starts the response immediately and finishes it later, like a download. */
     private void sendSlowly(HttpExchange exchange) throws IOException {
-        Optional<String> wanted = parameter(exchange, "ms").filter(value -> value.matches("\\d{1,6}"));
-        if (wanted.isEmpty() || Integer.parseInt(wanted.get()) > MAX_SLOW_MILLIS) {
+        Optional<String> requested = parameter(exchange, "ms").filter(value -> value.matches("\\d{1,6}"));
+        if (requested.isEmpty() || Integer.parseInt(requested.get()) > MAX_SLOW_MILLIS) {
             send(exchange, 400, "/slow?ms=N, with N from 0 to " + MAX_SLOW_MILLIS + "\n");
             return;
         }
-        int millis = Integer.parseInt(wanted.get());
+        int millis = Integer.parseInt(requested.get());
         exchange.getResponseHeaders().set("Content-Type", "text/plain");
         exchange.sendResponseHeaders(200, 0);
         try (OutputStream body = exchange.getResponseBody()) {
             body.write((name + " begins\n").getBytes(StandardCharsets.UTF_8));
             body.flush();
-            pause(millis);
+            sleep(millis);
             body.write((name + " ends after " + millis + " ms\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /** Not cut short by an end of the node: whoever stops it too early for its requests shall see that. */
-    private static void pause(int millis) throws IOException {
+    /** Is not shortened by a shutdown, so that stopping the node before its requests have drained is visible. */
+    private static void sleep(int millis) throws IOException {
         try {
             new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

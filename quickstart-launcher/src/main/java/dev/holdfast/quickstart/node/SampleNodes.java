@@ -3,7 +3,7 @@ package dev.holdfast.quickstart.node;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.ProcessDefinition;
-import dev.holdfast.quickstart.process.Readiness;
+import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.service.Jvm;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The sample nodes as processes, spread over two zones. */
+/** Defines the processes of the sample nodes, which are spread over two zones. */
 public final class SampleNodes {
 
     public static final List<String> ZONES = List.of("a", "b");
 
-    /** A little more than a node allows requests in progress. */
+    /** Slightly longer than a node's drain timeout. */
     private static final Duration STOP_GRACE = Duration.ofSeconds(12);
 
     private SampleNodes() {}
 
-    /** The name of the node with that number, from 1; its process has the same name. */
+    /** Returns the name of the node and of its process. Numbers start at 1. */
     public static String name(int number) {
         return "node-" + number;
     }
@@ -40,12 +40,12 @@ public final class SampleNodes {
         return ZONES.get((number - 1) % ZONES.size());
     }
 
-    /** How one is run. */
+    /** Returns the command line of a sample node. */
     public static List<String> command(String jar, String name, String zone, String port) {
-        List<String> command = new ArrayList<>(List.of(Jvm.program()));
+        List<String> command = new ArrayList<>(List.of(Jvm.executable()));
         command.addAll(Jvm.COMMON_OPTIONS);
         command.addAll(List.of("-Xmx32m", "-Xmn4m", "-XX:TieredStopAtLevel=1"));
-        // Small answers go out at once, and connections that a gateway keeps are not closed under it.
+        // Send small responses without delay, and do not close the gateway's keep-alive connections.
         command.add("-Dsun.net.httpserver.nodelay=true");
         command.add("-Dsun.net.httpserver.idleInterval=600");
         command.add("-Dsun.net.httpserver.maxIdleConnections=1000");
@@ -56,7 +56,7 @@ public final class SampleNodes {
     /**
      * Defines the first {@code count} nodes.
      *
-     * @param jar the quickstart's own, in which {@link SampleNode} is
+     * @param jar the launcher's jar, which contains {@link SampleNode}
      */
     public static List<ProcessDefinition> processes(
             int count, Path jar, DataDirectory data, Ports ports, HttpClient client) {
@@ -70,7 +70,7 @@ public final class SampleNodes {
                     command(jar.toString(), name, zone(number), Integer.toString(port)),
                     Map.of(),
                     data.log(name),
-                    Readiness.answers(client, URI.create("http://127.0.0.1:" + port + "/health")),
+                    ReadinessProbe.httpGet(client, URI.create("http://127.0.0.1:" + port + "/health")),
                     false,
                     "TERM",
                     STOP_GRACE));

@@ -1,4 +1,4 @@
-/** The sample nodes: small HTTP servers that show who answered and can be told to misbehave. */
+/** The sample nodes: small HTTP servers that identify themselves in each response and support fault injection. */
 @NullMarked
 package dev.holdfast.quickstart.node;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.port;
 
-import dev.holdfast.quickstart.port.Ports.WantedPort;
+import dev.holdfast.quickstart.port.Ports.RequiredPort;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -10,20 +10,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds out before anything starts whether every port can be had. */
+/** Checks that all ports are free before anything is started. */
 public final class PortCheck {
 
     private PortCheck() {}
 
-    /**
-     * What stands in the way, in words for people: one line for each busy port and one that says what to do. Empty when
-     * every port is free.
-     */
+    /** Returns a message with one line per busy port and one with the remedy, or empty if all ports are free. */
     public static Optional<String> findBusy(Ports ports) throws IOException {
-        List<WantedPort> busy = new java.util.ArrayList<>();
-        for (WantedPort wanted : ports.all()) {
-            if (isBusy(wanted.port())) {
-                busy.add(wanted);
+        List<RequiredPort> busy = new java.util.ArrayList<>();
+        for (RequiredPort required : ports.all()) {
+            if (isBusy(required.port())) {
+                busy.add(required);
             }
         }
         if (busy.isEmpty()) {
@@ -31,15 +28,15 @@ public final class PortCheck {
         }
         String lines = busy.stream().map(PortCheck::describe).collect(Collectors.joining("\n"));
         int suggestion = ports.offset() + 1000 <= Ports.MAX_OFFSET ? ports.offset() + 1000 : 0;
-        return Optional.of(lines
-                + "\nNothing was started. Stop what holds "
-                + (busy.size() == 1 ? "it" : "them")
+        return Optional.of(lines + "\nNothing was started. Free " + (busy.size() == 1 ? "this port" : "these ports")
                 + ", or use other ports: ./quickstart --port-offset " + suggestion);
     }
 
-    private static String describe(WantedPort wanted) {
-        return "port " + wanted.port() + " for " + wanted.purpose() + " is busy"
-                + PortHolder.find(wanted.port()).map(holder -> ": " + holder).orElse("");
+    private static String describe(RequiredPort required) {
+        return "port " + required.port() + " for " + required.purpose() + " is busy"
+                + PortOwnerLookup.find(required.port())
+                        .map(holder -> ": " + holder)
+                        .orElse("");
     }
 
     private static boolean isBusy(int port) throws IOException {

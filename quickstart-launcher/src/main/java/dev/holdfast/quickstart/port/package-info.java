@@ -1,4 +1,4 @@
-/** Which ports a quickstart takes, and who holds one that is busy. */
+/** Assigns the quickstart's ports, and finds the process that uses a busy one. */
 @NullMarked
 package dev.holdfast.quickstart.port;
 

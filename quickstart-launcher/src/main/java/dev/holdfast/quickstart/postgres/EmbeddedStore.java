@@ -6,7 +6,7 @@ import dev.holdfast.quickstart.data.OwnerOnlyFile;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
-import dev.holdfast.quickstart.process.Supervisor;
+import dev.holdfast.quickstart.process.ProcessSupervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +22,8 @@ import java.util.Map;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A PostgreSQL server of the quickstart's own, as durable as any: it syncs what it commits, asks for passwords and listens
- * on the loopback address only. Its data stay in the data folder from one start to the next.
+ * The quickstart's own PostgreSQL server for the store. It syncs commits, requires passwords, and listens only on the
+ * loopback address. Its data persists in the data directory across restarts.
  */
 public final class EmbeddedStore {
 
@@ -35,10 +35,10 @@ public final class EmbeddedStore {
 
     private static final String SUPERUSER = "postgres";
 
-    /** The data of another major version can't be read: a new version gets a new folder and a new start. */
+    /** Major versions cannot read each other's data, so a new version starts with a new, empty directory. */
     private static final String MAJOR_VERSION = "18";
 
-    private static final Duration INITDB_LIMIT = Duration.ofMinutes(2);
+    private static final Duration INITDB_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration STOP_GRACE = Duration.ofSeconds(15);
 
@@ -46,39 +46,39 @@ public final class EmbeddedStore {
     private final Secrets secrets;
     private final int port;
     private final PostgresBinaries binaries;
-    private final List<String> asOrdinaryUser;
+    private final List<String> userPrefix;
 
     private EmbeddedStore(
-            DataDirectory data, Secrets secrets, int port, PostgresBinaries binaries, List<String> asOrdinaryUser) {
+            DataDirectory data, Secrets secrets, int port, PostgresBinaries binaries, List<String> userPrefix) {
         this.data = data;
         this.secrets = secrets;
         this.port = port;
         this.binaries = binaries;
-        this.asOrdinaryUser = asOrdinaryUser;
+        this.userPrefix = userPrefix;
     }
 
-    /** Unpacks the programs and initialises the data, where that hasn't been done by an earlier start. */
-    public static EmbeddedStore prepare(DataDirectory data, Secrets secrets, int port, Supervisor supervisor)
+    /** Unpacks the binaries and initializes the data directory, unless an earlier start has done so. */
+    public static EmbeddedStore prepare(DataDirectory data, Secrets secrets, int port, ProcessSupervisor supervisor)
             throws IOException, InterruptedException, ProcessFailedException {
         PostgresBinaries binaries = PostgresBinaries.unpack(data.file("postgres-" + MAJOR_VERSION + "-programs"));
-        EmbeddedStore store = new EmbeddedStore(data, secrets, port, binaries, OrdinaryUser.prefix());
-        if (!Files.exists(store.folder())) {
-            store.initialise(supervisor);
+        EmbeddedStore store = new EmbeddedStore(data, secrets, port, binaries, UnprivilegedUser.commandPrefix());
+        if (!Files.exists(store.dataDirectory())) {
+            store.initialize(supervisor);
         }
         return store;
     }
 
-    /** The folder with the programs, for other servers. */
-    public Path programs() {
-        return binaries.folder();
+    /** Returns the directory with the binaries, for use by other servers. */
+    public Path binDir() {
+        return binaries.binDir();
     }
 
-    /** How the server is run. */
+    /** Returns the server's process definition. */
     public ProcessDefinition process() throws IOException {
-        List<String> command = new ArrayList<>(asOrdinaryUser);
+        List<String> command = new ArrayList<>(userPrefix);
         command.add(binaries.program("postgres"));
-        command.addAll(List.of("-D", folder().toString(), "-p", Integer.toString(port)));
-        // No socket file: its folder would have to be short, writable and ours.
+        command.addAll(List.of("-D", dataDirectory().toString(), "-p", Integer.toString(port)));
+        // No Unix-domain socket: its directory would have to be short, writable and private.
         command.addAll(List.of("-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories="));
         PGSimpleDataSource superuser = connect(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER);
         return new ProcessDefinition(
@@ -87,13 +87,13 @@ public final class EmbeddedStore {
                 command,
                 Map.of(),
                 data.log(PROCESS),
-                () -> answers(superuser),
+                () -> acceptsConnections(superuser),
                 true,
-                "INT", // Ends the sessions and then itself; TERM would wait for the sessions to end.
+                "INT", // A fast shutdown; TERM would wait for the sessions to end.
                 STOP_GRACE);
     }
 
-    /** Creates the role and the database of the services in the running server, unless they are there. */
+    /** Creates the services' role and database in the running server, unless they exist. */
     public void createDatabase() throws IOException, SQLException {
         String password = secrets.get(Secrets.POSTGRES_HOLDFAST);
         try (Connection connection = connect(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER)
@@ -109,7 +109,7 @@ public final class EmbeddedStore {
         }
     }
 
-    /** What a service needs to know to use the database. */
+    /** Returns the environment variables with which a service connects to the database. */
     public Map<String, String> environment() throws IOException {
         return Map.of(
                 "HOLDFAST_STORE_URL",
@@ -120,28 +120,31 @@ public final class EmbeddedStore {
                 secrets.get(Secrets.POSTGRES_HOLDFAST));
     }
 
-    /** Its data directory. */
-    public Path folder() {
+    public Path dataDirectory() {
         return data.file("postgres-" + MAJOR_VERSION);
     }
 
-    /** The folder gets its name when it is whole, so that a start that was interrupted leaves nothing in the way. */
-    private void initialise(Supervisor supervisor) throws IOException, InterruptedException, ProcessFailedException {
-        Path draft = data.file("postgres-" + MAJOR_VERSION + ".new");
-        FileTree.delete(draft);
+    /**
+     * Initializes a staging directory and renames it when it is complete, so that an interrupted start leaves no
+     * partial data directory.
+     */
+    private void initialize(ProcessSupervisor supervisor)
+            throws IOException, InterruptedException, ProcessFailedException {
+        Path staging = data.file("postgres-" + MAJOR_VERSION + ".new");
+        FileTree.delete(staging);
         Path passwordFile = data.file("initdb-password");
         OwnerOnlyFile.write(passwordFile, secrets.get(Secrets.POSTGRES_SUPERUSER));
-        List<String> command = new ArrayList<>(asOrdinaryUser);
-        command.addAll(List.of(binaries.program("initdb"), "-D", draft.toString(), "-U", SUPERUSER));
+        List<String> command = new ArrayList<>(userPrefix);
+        command.addAll(List.of(binaries.program("initdb"), "-D", staging.toString(), "-U", SUPERUSER));
         command.addAll(List.of("-A", "scram-sha-256", "--pwfile", passwordFile.toString(), "-E", "UTF8"));
         command.addAll(List.of("--locale=C", "--locale-provider=builtin", "--builtin-locale=C.UTF-8"));
         try {
-            supervisor.runToEnd(
-                    ProcessDefinition.passing("initdb", command, Map.of(), data.log("initdb")), INITDB_LIMIT);
+            supervisor.runToCompletion(
+                    ProcessDefinition.oneShot("initdb", command, Map.of(), data.log("initdb")), INITDB_TIMEOUT);
         } finally {
             Files.deleteIfExists(passwordFile);
         }
-        Files.move(draft, folder(), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(staging, dataDirectory(), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private PGSimpleDataSource connect(String role, String secret, String database) throws IOException {
@@ -155,7 +158,7 @@ public final class EmbeddedStore {
         return source;
     }
 
-    private static boolean answers(PGSimpleDataSource source) {
+    private static boolean acceptsConnections(PGSimpleDataSource source) {
         try (Connection connection = source.getConnection()) {
             return connection.isValid(2);
         } catch (SQLException e) {

@@ -13,39 +13,39 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The PostgreSQL programs that the quickstart brings along, unpacked once. */
+/** The PostgreSQL binaries that are bundled with the quickstart. */
 public final class PostgresBinaries {
 
     private static final String EXECUTABLE = "rwxr-xr-x";
 
-    private final Path folder;
+    private final Path directory;
 
-    private PostgresBinaries(Path folder) {
-        this.folder = folder;
+    private PostgresBinaries(Path directory) {
+        this.directory = directory;
     }
 
-    /** Unpacks the programs for this machine into the folder, unless they are there already. */
-    public static PostgresBinaries unpack(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            Path draft = folder.resolveSibling(folder.getFileName() + ".new");
-            FileTree.delete(draft); // What an interrupted start left.
+    /** Unpacks the binaries for this platform into the directory, unless it already exists. */
+    public static PostgresBinaries unpack(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Path staging = directory.resolveSibling(directory.getFileName() + ".new");
+            FileTree.delete(staging); // Left by an interrupted start.
             try (InputStream packed = open();
                     TarArchiveInputStream archive = new TarArchiveInputStream(new XZCompressorInputStream(packed))) {
-                unpack(archive, draft);
+                unpack(archive, staging);
             }
-            Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(staging, directory, StandardCopyOption.ATOMIC_MOVE);
         }
-        return new PostgresBinaries(folder);
+        return new PostgresBinaries(directory);
     }
 
-    /** Where the programs are. */
-    public Path folder() {
-        return folder.resolve("bin");
+    /** Returns the directory with the binaries. */
+    public Path binDir() {
+        return directory.resolve("bin");
     }
 
-    /** The path of {@code initdb}, {@code postgres} or {@code pg_ctl}. */
+    /** Returns the path of {@code initdb}, {@code postgres} or {@code pg_ctl}. */
     String program(String name) {
-        return folder().resolve(name).toString();
+        return binDir().resolve(name).toString();
     }
 
     private static InputStream open() throws IOException {
@@ -55,11 +55,11 @@ public final class PostgresBinaries {
         try {
             packed = DefaultPostgresBinaryResolver.INSTANCE.getPgBinary(system, machine);
         } catch (IllegalStateException e) {
-            packed = null; // How the resolver says that it has found nothing.
+            packed = null; // The resolver throws this if it finds no binaries.
         }
         if (packed == null) {
-            throw new IOException("the quickstart brings no PostgreSQL for " + system + " on " + machine
-                    + "; it runs on Linux and macOS on x86-64");
+            throw new IOException("the quickstart includes no PostgreSQL binaries for " + system + " on " + machine
+                    + "; it supports Linux and macOS on x86-64");
         }
         return packed;
     }
@@ -69,7 +69,8 @@ public final class PostgresBinaries {
         while ((entry = archive.getNextEntry()) != null) {
             Path path = target.resolve(entry.getName()).normalize();
             if (!path.startsWith(target)) {
-                throw new IOException("the packed PostgreSQL names a file outside its folder: " + entry.getName());
+                throw new IOException(
+                        "the PostgreSQL archive has an entry outside the target directory: " + entry.getName());
             }
             if (entry.isDirectory()) {
                 Files.createDirectories(path);

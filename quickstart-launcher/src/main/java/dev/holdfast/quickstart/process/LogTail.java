@@ -10,38 +10,41 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The last lines of a log, for the message about the process that wrote it. */
+/** Formats the last lines of a process's log for an error message. */
 public final class LogTail {
 
-    private static final int LINES = 12;
+    private static final int MAX_LINES = 12;
 
-    private static final int BYTES = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
 
-    private static final int LINE_LENGTH = 400;
+    private static final int MAX_LINE_LENGTH = 400;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private LogTail() {}
 
-    /** The last lines, indented, and where the log is; never fails, since it explains another failure. */
+    /**
+     * Returns the log's path and its last lines, indented. Never throws, because it is used to explain another failure.
+     */
     public static String of(Path log) {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-            file.seek(Math.max(0, file.length() - BYTES));
+            file.seek(Math.max(0, file.length() - MAX_BYTES));
             byte[] end = new byte[(int) (file.length() - file.getFilePointer())];
             file.readFully(end);
             List<String> lines = new String(end, StandardCharsets.UTF_8).lines().toList();
-            String shown = lines.subList(Math.max(0, lines.size() - LINES), lines.size()).stream()
-                    .map(LogTail::readable)
-                    .map(line -> "    " + (line.length() > LINE_LENGTH ? line.substring(0, LINE_LENGTH) + " …" : line))
+            String shown = lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()).stream()
+                    .map(LogTail::format)
+                    .map(line -> "    "
+                            + (line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + " …" : line))
                     .collect(Collectors.joining("\n"));
-            return "The end of its log, " + log + ":\n" + shown;
+            return "Last lines of " + log + ":\n" + shown;
         } catch (IOException e) {
-            return "Its log, " + log + ", can't be read: " + e.getMessage();
+            return "Cannot read " + log + ": " + e.getMessage();
         }
     }
 
-    /** Of a structured line what people want of it; other lines as they are. */
-    private static String readable(String line) {
+    /** Reduces a JSON log line to its level, message and error. Other lines are returned unchanged. */
+    private static String format(String line) {
         if (!line.startsWith("{")) {
             return line;
         }
@@ -51,7 +54,7 @@ public final class LogTail {
             return event.path("log").path("level").asString("") + " "
                     + event.path("message").asString(line) + (error.isEmpty() ? "" : ": " + error);
         } catch (JacksonException e) {
-            return line; // Cut off in the middle.
+            return line; // The line is truncated.
         }
     }
 }

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How one process is run.
+ * Defines how to run a process.
  *
- * @param port the one that users or other processes reach it on; 0 when there is none
+ * @param port on which users or other processes reach it; 0 if there is none
  * @param environment added to the few variables that every process inherits
- * @param log takes its output
- * @param readiness when it counts as started
- * @param restarted whether it is started again when it dies; sample nodes are not, so that users see the failover
- * @param stopSignal asks it to end: {@code TERM}, or {@code INT} where that means a faster end
- * @param stopGrace how long it may take to end before it is killed
+ * @param log receives its output
+ * @param readiness determines when it has started
+ * @param autoRestart whether it is restarted when it exits; sample nodes are not, so that users can see the failover
+ * @param stopSignal {@code TERM}, or {@code INT} if that requests a faster shutdown
+ * @param stopGrace how long it may take to exit before it is killed
  */
 public record ProcessDefinition(
         String name,
@@ -22,12 +22,12 @@ public record ProcessDefinition(
         List<String> command,
         Map<String, String> environment,
         Path log,
-        Readiness readiness,
-        boolean restarted,
+        ReadinessProbe readiness,
+        boolean autoRestart,
         String stopSignal,
         Duration stopGrace) {
 
-    /** Nobody reaches it. */
+    /** The port of a process that does not listen. */
     public static final int NO_PORT = 0;
 
     public ProcessDefinition {
@@ -35,8 +35,8 @@ public record ProcessDefinition(
         environment = Map.copyOf(environment);
     }
 
-    /** One that does something and ends; nobody reaches it. */
-    public static ProcessDefinition passing(
+    /** Defines a process that runs to completion and has no port. */
+    public static ProcessDefinition oneShot(
             String name, List<String> command, Map<String, String> environment, Path log) {
         return new ProcessDefinition(
                 name, NO_PORT, command, environment, log, () -> true, false, "TERM", Duration.ofSeconds(1));

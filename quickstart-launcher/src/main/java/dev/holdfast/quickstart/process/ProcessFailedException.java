@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.process;
 
-/** A process could not be started; the message says which, how it ended, and what it said last. */
+/** Thrown when a process cannot be started. The message includes its name, its exit status and its last output. */
 public final class ProcessFailedException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -10,8 +10,8 @@ import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Which processes run, on disk: {@code processes.json} for people and tests, and beside it the time each was started, by
- * which a later launcher knows its own from a stranger that got the same process id.
+ * Records the running processes on disk. {@code processes.json} is for users and tests. A second file holds the start
+ * times, with which a later launcher detects reused PIDs.
  */
 final class ProcessTable {
 
@@ -27,39 +27,39 @@ final class ProcessTable {
         this.startTimes = data.file("process-start-times.json");
     }
 
-    /** Replaces both files; each is whole at any moment. */
-    void write(List<Running> running) throws IOException {
+    /** Replaces both files, each atomically. */
+    void write(List<RunningProcess> running) throws IOException {
         OwnerOnlyFile.write(
                 startTimes,
                 JSON.writeValueAsString(running.stream()
-                        .map(each -> new Started(each.name(), each.pid(), each.startedAtMillis()))
+                        .map(each -> new StartTimeEntry(each.name(), each.pid(), each.startedAtMillis()))
                         .toList()));
         OwnerOnlyFile.write(
                 processes,
                 JSON.writerWithDefaultPrettyPrinter()
                                 .writeValueAsString(running.stream()
-                                        .map(each -> new Listed(each.name(), each.pid(), each.port()))
+                                        .map(each -> new ProcessEntry(each.name(), each.pid(), each.port()))
                                         .toList())
                         + System.lineSeparator());
     }
 
-    /** What an earlier launcher wrote last; empty after an orderly end. */
-    List<Started> readEarlier() throws IOException {
+    /** Returns the entries of the previous launcher, which are empty after a clean shutdown. */
+    List<StartTimeEntry> readPrevious() throws IOException {
         return Files.exists(startTimes)
-                ? List.of(JSON.readValue(Files.readString(startTimes), Started[].class))
+                ? List.of(JSON.readValue(Files.readString(startTimes), StartTimeEntry[].class))
                 : List.of();
     }
 
-    /** A process that runs. */
-    record Running(String name, long pid, int port, long startedAtMillis) {}
+    /** A running process. */
+    record RunningProcess(String name, long pid, int port, long startedAtMillis) {}
 
-    /** As it stands in {@code processes.json}. */
-    record Listed(String name, long pid, int port) {}
+    /** An entry of {@code processes.json}. */
+    record ProcessEntry(String name, long pid, int port) {}
 
     /**
-     * A process and when the system says that it was started.
+     * A process and the start time that the operating system reports.
      *
-     * @param startedAtMillis since the epoch; 0 when the system doesn't say
+     * @param startedAtMillis since the Unix epoch; 0 if unknown
      */
-    record Started(String name, long pid, long startedAtMillis) {}
+    record StartTimeEntry(String name, long pid, long startedAtMillis) {}
 }

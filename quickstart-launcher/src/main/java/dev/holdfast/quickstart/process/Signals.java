@@ -5,15 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Sends signals, which Java by itself can do only for two of them. */
+/** Sends signals to processes. Java itself can send only SIGTERM and SIGKILL. */
 final class Signals {
 
     private static final long KILL_TIMEOUT_SECONDS = 5;
 
     private Signals() {}
 
-    /** Asks the process to end, and wakes it in case it was stopped, so that it can. No effect on one that has ended. */
-    static void askToEnd(ProcessHandle process, String signal) throws IOException, InterruptedException {
+    /**
+     * Sends the signal, and then SIGCONT so that a stopped process can handle it. Has no effect on a process that has
+     * exited.
+     */
+    static void requestStop(ProcessHandle process, String signal) throws IOException, InterruptedException {
         if (process.isAlive()) {
             List<String> command = new ArrayList<>();
             command.add("/bin/sh");
@@ -30,7 +33,7 @@ final class Signals {
         }
     }
 
-    /** Kills the process and everything that it has started, stopped or not. */
+    /** Kills the process and all its descendants, including stopped ones. */
     static void kill(ProcessHandle process) {
         List<ProcessHandle> descendants = process.descendants().toList();
         process.destroyForcibly();

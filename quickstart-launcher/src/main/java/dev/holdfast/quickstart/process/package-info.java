@@ -1,4 +1,4 @@
-/** The processes of a quickstart: started, watched, restarted, stopped, and never left behind. */
+/** Starts, monitors, restarts and stops the quickstart's processes, and cleans up orphans. */
 @NullMarked
 package dev.holdfast.quickstart.process;
 

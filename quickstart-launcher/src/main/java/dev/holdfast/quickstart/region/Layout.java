@@ -7,19 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a quickstart runs, and where.
+ * The topology of a quickstart.
  *
- * @param regions 1, or 2: then each has a gateway and a host of its own, and a global gateway stands before both
- * @param database whether the PostgreSQL cluster is among it
+ * @param regions 1 or 2; with 2, each region has its own gateway and host, behind a global gateway
+ * @param database whether the PostgreSQL cluster is included
  * @param compact whether this is the default topology: all services in one JVM, one observer and two sample nodes
  */
 public record Layout(int regions, boolean database, boolean compact) {
 
-    public static final int MOST_REGIONS = 2;
+    public static final int MAX_REGIONS = 2;
 
     public Layout {
-        if (regions < 1 || regions > MOST_REGIONS) {
-            throw new IllegalArgumentException("a quickstart has 1 or 2 regions, not " + regions);
+        if (regions < 1 || regions > MAX_REGIONS) {
+            throw new IllegalArgumentException("--regions must be 1 or 2 (got " + regions + ")");
         }
     }
 
@@ -37,39 +37,38 @@ public record Layout(int regions, boolean database, boolean compact) {
         return compact ? "./quickstart" : "./quickstart --regions " + regions;
     }
 
-    public boolean isSpread() {
+    public boolean isMultiRegion() {
         return regions > 1;
     }
 
-    /** Names of the regions. */
-    public List<String> names() {
-        return isSpread() ? List.of("east", "west") : List.of("local");
+    public List<String> regionNames() {
+        return isMultiRegion() ? List.of("east", "west") : List.of("local");
     }
 
     /**
-     * Where the database node with that number, from 1, stands. The first primary is alone in its region: were a standby there, the other
-     * region could not prove that it has every acknowledged write.
+     * Returns the region of a database node. Numbers start at 1. The first primary is alone in its region: with a
+     * standby there, the other region could not prove that it has every acknowledged write.
      */
     public String regionOfDatabase(int number) {
-        return number == 1 ? names().getFirst() : names().getLast();
+        return number == 1 ? regionNames().getFirst() : regionNames().getLast();
     }
 
-    /** Where the observer with that number, from 1, watches from: one in each region, and one in a third place. */
+    /** Returns the location of an observer: one is in each region, and one in a third location. Numbers start at 1. */
     public String locationOfObserver(int number) {
-        return isSpread() && number > regions ? "elsewhere" : names().get(Math.min(number, regions) - 1);
+        return isMultiRegion() && number > regions ? "elsewhere" : regionNames().get(Math.min(number, regions) - 1);
     }
 
-    /** The name of the process of a region's gateway. */
+    /** Returns the process name of a region's gateway. */
     public static String gateway(String region) {
         return "gateway-" + region;
     }
 
-    /** The name of the process of a region's host, and of the host. */
+    /** Returns the name of a region's host and of its process. */
     public static String host(String region) {
         return "host-" + region;
     }
 
-    /** The processes that a region is lost with, if it is. */
+    /** Returns the processes that fail when the region fails. */
     public List<String> processesIn(String region) {
         List<String> processes = new ArrayList<>(List.of(gateway(region), host(region)));
         for (int number = 1; database && number <= Ports.DATABASE_NODES; number++) {

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.region;
 
-import dev.holdfast.quickstart.control.ControlApi;
+import dev.holdfast.quickstart.control.ControlApiClient;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import java.io.IOException;
@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Two regions with a gateway and a host in each, and the sample application, which is deployed to both. Declared when it isn't there; what
- * a user has changed since is left as it is, except that addresses follow the ports of this start.
+ * Declares two regions, each with a gateway and a host, and deploys the sample application to both. Later changes by
+ * the user are preserved, except that addresses are updated to the current ports.
  */
 public final class SampleRegions {
 
@@ -36,24 +36,24 @@ public final class SampleRegions {
 
     private static final String ZONE = "a";
 
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final ControlApi api;
+    private final ControlApiClient api;
     private final Layout layout;
     private final Ports ports;
     private final Release release;
     private final LongSupplier nanoClock;
 
     /**
-     * The program of the sample nodes.
+     * The artifact of the sample nodes.
      *
-     * @param url where hosts get it
+     * @param url from which hosts download it
      */
     public record Release(URI url, String sha256) {}
 
-    public SampleRegions(ControlApi api, Layout layout, Ports ports, Release release, LongSupplier nanoClock) {
+    public SampleRegions(ControlApiClient api, Layout layout, Ports ports, Release release, LongSupplier nanoClock) {
         this.api = api;
         this.layout = layout;
         this.ports = ports;
@@ -61,13 +61,13 @@ public final class SampleRegions {
         this.nanoClock = nanoClock;
     }
 
-    /** Declares what is missing, and deploys the sample nodes if they run another build or none. */
+    /** Declares missing resources, and deploys the sample application unless the current build is deployed. */
     public void declare() throws IOException, InterruptedException {
-        for (String region : layout.names()) {
+        for (String region : layout.regionNames()) {
             declare("/api/v1/regions/" + region, JSON.valueToTree(Map.of("zones", List.of(ZONE))));
         }
         api.put("/api/v1/clusters/gateways", gateways(), Optional.empty());
-        for (String region : layout.names()) {
+        for (String region : layout.regionNames()) {
             api.put("/api/v1/hosts/" + Layout.host(region), host(region), Optional.empty());
         }
         declare("/api/v1/clusters/sample", cluster());
@@ -84,31 +84,32 @@ public final class SampleRegions {
     }
 
     /**
-     * Waits until both regions serve.
+     * Waits until both regions serve traffic.
      *
-     * @throws IOException when that takes longer than the limit
+     * @throws IOException on timeout
      */
-    public void awaitTraffic(Duration limit) throws IOException, InterruptedException {
-        long deadline = nanoClock.getAsLong() + limit.toNanos();
-        while (!serving().containsAll(layout.names())) {
+    public void awaitTraffic(Duration timeout) throws IOException, InterruptedException {
+        long deadline = nanoClock.getAsLong() + timeout.toNanos();
+        while (!servingRegions().containsAll(layout.regionNames())) {
             if (nanoClock.getAsLong() - deadline > 0) {
-                throw new IOException("the sample application serves only in " + serving() + ": "
+                throw new IOException("timed out waiting for the sample application, which serves traffic only in "
+                        + servingRegions() + ": "
                         + api.get(DEPLOYMENTS + "?application=sample&limit=1")
                                 .map(JsonNode::toString)
-                                .orElse("it has been deleted"));
+                                .orElse("the application was deleted"));
             }
-            new CountDownLatch(1).await(POLL.toMillis(), TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
-    /** The regions with an instance and a gateway that take traffic. */
-    private Set<String> serving() throws IOException, InterruptedException {
-        Set<String> serving = regions("sample");
-        serving.retainAll(regions("gateways"));
+    /** Returns the regions in which both an instance and a gateway take traffic. */
+    private Set<String> servingRegions() throws IOException, InterruptedException {
+        Set<String> serving = regionsTakingTraffic("sample");
+        serving.retainAll(regionsTakingTraffic("gateways"));
         return serving;
     }
 
-    private Set<String> regions(String cluster) throws IOException, InterruptedException {
+    private Set<String> regionsTakingTraffic(String cluster) throws IOException, InterruptedException {
         return api.get("/api/v1/clusters/" + cluster).stream()
                 .flatMap(found -> found.path("nodes").valueStream())
                 .filter(node -> node.path("takesTraffic").asBoolean())
@@ -124,7 +125,7 @@ public final class SampleRegions {
                 .put("interval", "500ms")
                 .put("timeout", "300ms");
         ArrayNode nodes = cluster.putArray("nodes");
-        for (String region : layout.names()) {
+        for (String region : layout.regionNames()) {
             nodes.addObject()
                     .put("id", Layout.gateway(region))
                     .put("region", region)
@@ -135,7 +136,7 @@ public final class SampleRegions {
     }
 
     private int number(String region) {
-        return layout.names().indexOf(region) + 1;
+        return layout.regionNames().indexOf(region) + 1;
     }
 
     private JsonNode host(String region) {
@@ -147,7 +148,7 @@ public final class SampleRegions {
                 .put("capacity", CAPACITY);
     }
 
-    /** Each regional gateway leads to its own region first. */
+    /** Each regional gateway prefers its local region. */
     private static JsonNode cluster() {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putArray("routes").addObject().put("host", "*").put("pathPrefix", "/");
@@ -156,7 +157,7 @@ public final class SampleRegions {
                 .put("path", "/health")
                 .put("interval", "500ms")
                 .put("timeout", "300ms");
-        cluster.putObject("balancing").putObject("regions").put("policy", "OWN");
+        cluster.putObject("balancing").putObject("regions").put("policy", "LOCAL");
         cluster.putObject("limits").put("nodeRate", 1000);
         return cluster;
     }
@@ -164,7 +165,7 @@ public final class SampleRegions {
     private JsonNode application() {
         ObjectNode application = JSON.createObjectNode();
         ObjectNode regions = application.putObject("regions");
-        layout.names().forEach(region -> regions.putObject(region).put("nodes", INSTANCES));
+        layout.regionNames().forEach(region -> regions.putObject(region).put("nodes", INSTANCES));
         return application;
     }
 
@@ -180,10 +181,10 @@ public final class SampleRegions {
 
     private JsonNode deployment() {
         ObjectNode deployment = JSON.createObjectNode().put("application", "sample");
-        ObjectNode its =
+        ObjectNode releaseNode =
                 deployment.putObject("release").put("version", release.sha256().substring(0, 12));
-        its.putObject("artifact").put("url", release.url().toString()).put("sha256", release.sha256());
-        ArrayNode command = its.putArray("command");
+        releaseNode.putObject("artifact").put("url", release.url().toString()).put("sha256", release.sha256());
+        ArrayNode command = releaseNode.putArray("command");
         SampleNodes.command("{artifact}", "{node}", "{region}", "{port}").forEach(command::add);
         return deployment;
     }

@@ -1,6 +1,6 @@
 package dev.holdfast.quickstart.sample;
 
-import dev.holdfast.quickstart.control.ControlApi;
+import dev.holdfast.quickstart.control.ControlApiClient;
 import dev.holdfast.quickstart.node.SampleNodes;
 import dev.holdfast.quickstart.port.Ports;
 import java.io.IOException;
@@ -25,8 +25,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Region {@code local} with the cluster {@code sample}. Declared when it isn't there; what a user has changed since is left
- * as it is, except that addresses follow the ports of this start.
+ * Declares the region {@code local} and the cluster {@code sample} if they do not exist. Later changes by the user are
+ * preserved, except that addresses are updated to the current ports.
  */
 public final class SampleCluster {
 
@@ -34,13 +34,13 @@ public final class SampleCluster {
 
     private static final String CLUSTER_PATH = "/api/v1/clusters/sample";
 
-    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final ControlApi api;
+    private final ControlApiClient api;
     private final HttpClient client;
     private final Ports ports;
     private final Hook restartHook;
@@ -54,8 +54,13 @@ public final class SampleCluster {
      */
     public record Hook(String url, String authorization) {}
 
-    /** @param client asks the gateway for the sample nodes */
-    public SampleCluster(ControlApi api, HttpClient client, Ports ports, Hook restartHook, LongSupplier nanoClock) {
+    /**
+     * Creates the cluster definition.
+     *
+     * @param client sends requests to the sample nodes through the gateway
+     */
+    public SampleCluster(
+            ControlApiClient api, HttpClient client, Ports ports, Hook restartHook, LongSupplier nanoClock) {
         this.client = client;
         this.ports = ports;
         this.restartHook = restartHook;
@@ -63,7 +68,7 @@ public final class SampleCluster {
         this.api = api;
     }
 
-    /** Declares what is missing and corrects addresses; otherwise changes nothing. */
+    /** Declares missing resources, and otherwise only updates addresses. */
     public void declare(int nodeCount) throws IOException, InterruptedException {
         if (api.get(REGION_PATH).isEmpty()) {
             api.put(REGION_PATH, region(), Optional.empty());
@@ -74,7 +79,7 @@ public final class SampleCluster {
             return;
         }
         ObjectNode declaration = (ObjectNode) existing.get().path("declaration").deepCopy();
-        if (correctAddresses(declaration)) {
+        if (updateAddresses(declaration)) {
             api.put(
                     CLUSTER_PATH,
                     declaration,
@@ -82,15 +87,15 @@ public final class SampleCluster {
         }
     }
 
-    /** The sample nodes that routing is to send requests to: all, but for those that a user has taken out. */
+    /** Returns the sample nodes that should receive traffic, which excludes those that a user has disabled. */
     public Set<String> expectedNodes() throws IOException, InterruptedException {
         Set<String> expected = new TreeSet<>();
         JsonNode cluster = api.get(CLUSTER_PATH)
-                .orElseThrow(() -> new IOException("the cluster \"sample\" has been deleted meanwhile"));
+                .orElseThrow(() -> new IOException("the cluster \"sample\" was deleted during startup"));
         for (JsonNode node : cluster.path("nodes")) {
-            boolean wanted = node.path("adminState").asString().equals("ENABLED")
+            boolean enabled = node.path("adminState").asString().equals("ENABLED")
                     && node.path("weight").asInt() > 0;
-            if (wanted && SampleNodes.names().contains(node.path("id").asString())) {
+            if (enabled && SampleNodes.names().contains(node.path("id").asString())) {
                 expected.add(node.path("id").asString());
             }
         }
@@ -98,33 +103,33 @@ public final class SampleCluster {
     }
 
     /**
-     * Asks the gateway until each of the nodes has answered a request through it.
+     * Sends requests through the gateway until each node has served one.
      *
-     * @throws IOException when that takes longer than the limit; the message names who is missing and why
+     * @throws IOException on timeout, with the missing nodes and their states
      */
-    public void awaitTraffic(Set<String> expected, Duration limit) throws IOException, InterruptedException {
+    public void awaitTraffic(Set<String> expected, Duration timeout) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.gateway() + "/"))
                 .timeout(REQUEST_TIMEOUT)
                 .build();
-        long deadline = nanoClock.getAsLong() + limit.toNanos();
+        long deadline = nanoClock.getAsLong() + timeout.toNanos();
         Set<String> missing = new TreeSet<>(expected);
         while (!missing.isEmpty()) {
-            String answer;
+            String lastResult;
             try {
                 HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
                 Optional<String> servedBy = response.headers().firstValue("x-served-by");
                 if (servedBy.isPresent() && missing.remove(servedBy.get())) {
                     continue;
                 }
-                answer = response.statusCode() + " by " + servedBy.orElse("no node") + ": " + response.body();
+                lastResult = response.statusCode() + " from " + servedBy.orElse("no node") + ": " + response.body();
             } catch (IOException e) {
-                answer = e.toString();
+                lastResult = e.toString();
             }
             if (nanoClock.getAsLong() - deadline > 0) {
-                throw new IOException("no traffic reaches " + String.join(", ", missing) + " through the gateway, which"
-                        + " answered last with " + answer.strip() + ". " + describe(missing));
+                throw new IOException("no traffic reaches " + String.join(", ", missing)
+                        + " through the gateway. Last response: " + lastResult.strip() + ". " + describe(missing));
             }
-            new CountDownLatch(1).await(POLL.toMillis(), TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -147,7 +152,7 @@ public final class SampleCluster {
     private JsonNode cluster(int nodeCount) {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putArray("routes").addObject().put("host", "*").put("pathPrefix", "/");
-        // A frozen node is known within 3 × interval + timeout = 1.8 s.
+        // A frozen node is detected within 3 × interval + timeout = 1.8 s.
         cluster.putObject("check")
                 .put("type", "HTTP")
                 .put("path", "/health")
@@ -165,14 +170,14 @@ public final class SampleCluster {
         return cluster;
     }
 
-    /** Returns whether there was anything to correct. */
-    private boolean correctAddresses(ObjectNode declaration) {
-        boolean corrected = false;
+    /** Returns whether any address changed. */
+    private boolean updateAddresses(ObjectNode declaration) {
+        boolean changed = false;
         for (JsonNode node : declaration.path("nodes")) {
             int number = SampleNodes.names().indexOf(node.path("id").asString()) + 1;
             if (number > 0 && !node.path("address").asString().equals(address(number))) {
                 ((ObjectNode) node).put("address", address(number));
-                corrected = true;
+                changed = true;
             }
         }
         JsonNode hook = declaration.path("restart");
@@ -180,16 +185,16 @@ public final class SampleCluster {
                 && isOwnHook(hook.path("url").asString())
                 && !hook.path("url").asString().equals(restartHook.url())) {
             declareHook((ObjectNode) hook);
-            corrected = true;
+            changed = true;
         }
-        return corrected;
+        return changed;
     }
 
     private void declareHook(ObjectNode hook) {
         hook.put("url", restartHook.url()).put("authorization", restartHook.authorization());
     }
 
-    /** The same hook, perhaps at another port. */
+    /** Returns whether the URL refers to this hook, possibly on another port. */
     private boolean isOwnHook(String url) {
         return withoutPort(url).equals(withoutPort(restartHook.url()));
     }

@@ -1,4 +1,4 @@
-/** The sample cluster: declared over the public API, and restarted node by node when Holdfast asks for it. */
+/** Declares the sample cluster through the public API, and restarts its nodes when Holdfast calls the restart hook. */
 @NullMarked
 package dev.holdfast.quickstart.sample;
 

@@ -5,7 +5,7 @@ import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
-import dev.holdfast.quickstart.process.Supervisor;
+import dev.holdfast.quickstart.process.ProcessSupervisor;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -25,52 +25,54 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
- * The services as they start fastest: each jar taken apart, and beside it what a JVM had loaded and linked of it after a
- * start (an AOT cache, JEP 514), for the next JVM to begin with. Made once for each build, in the folder {@code target};
- * a service whose cache can't be made starts from its jar as it is, only slower.
+ * Speeds up service startup with an extracted jar and an AOT cache (JEP 514) of the classes that a training run loaded
+ * and linked. Caches are created once per build, in the {@code target} directory. A service whose cache cannot be
+ * created starts more slowly from its original jar.
  */
 public final class AotCaches {
 
-    /** Many times what it takes, so that only a start that hangs is given up. */
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    /** Many times the normal duration, so that only a run that hangs times out. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    /** Each one loads a service and then writes its classes down, which takes a processor and up to a gigabyte. */
-    private static final int AT_ONCE = 2;
+    /** Each run loads a service and dumps its classes, which takes one CPU and up to a gigabyte of memory. */
+    private static final int PARALLELISM = 2;
 
     private final Path home;
     private final DataDirectory data;
-    private final Supervisor supervisor;
-    private final Consumer<String> announce;
+    private final ProcessSupervisor supervisor;
+    private final Consumer<String> progress;
 
-    /** The services whose cache is of the present build. */
+    /** The services whose cache matches the current build. */
     private final Set<String> prepared = ConcurrentHashMap.newKeySet();
 
     /**
+     * Creates the cache manager.
+     *
      * @param home the root of the repository
-     * @param supervisor runs what makes the caches
+     * @param supervisor runs the processes that create the caches
      */
-    public AotCaches(Path home, DataDirectory data, Supervisor supervisor, Consumer<String> announce) {
+    public AotCaches(Path home, DataDirectory data, ProcessSupervisor supervisor, Consumer<String> progress) {
         this.home = home;
         this.data = data;
         this.supervisor = supervisor;
-        this.announce = announce;
+        this.progress = progress;
     }
 
     /**
-     * A start to learn from.
+     * A training run.
      *
-     * @param options of the JVM; the cache fits only JVMs with the same collector
-     * @param environment with which the service can be started
+     * @param options of the JVM; the cache works only with the same garbage collector
+     * @param environment with which the service can start
      */
-    public record Trial(String service, List<String> options, Map<String, String> environment) {}
+    public record TrainingRun(String service, List<String> options, Map<String, String> environment) {}
 
-    /** Makes the caches that are missing or belong to another build. */
-    public void prepare(List<Trial> trials) throws InterruptedException {
+    /** Creates the caches that are missing or belong to another build. */
+    public void prepare(List<TrainingRun> trainingRuns) throws InterruptedException {
         try (ExecutorService workers = Executors.newFixedThreadPool(
-                AT_ONCE, Thread.ofPlatform().daemon().name("aot-", 0).factory())) {
+                PARALLELISM, Thread.ofPlatform().daemon().name("aot-", 0).factory())) {
             List<Future<?>> results = new ArrayList<>();
-            for (Trial trial : trials) {
-                results.add(workers.submit(() -> prepareUnlessPrepared(trial)));
+            for (TrainingRun training : trainingRuns) {
+                results.add(workers.submit(() -> prepareIfStale(training)));
             }
             for (Future<?> result : results) {
                 result.get();
@@ -80,73 +82,75 @@ public final class AotCaches {
         }
     }
 
-    /** The end of the command line that starts the service. */
-    public List<String> launch(String service) {
+    /** Returns the last arguments of the command that starts the service. */
+    public List<String> launchArguments(String service) {
         if (prepared.contains(service)) {
-            // What of the cache a JVM can't use it does without; that is no news for the service's log.
+            // The JVM ignores parts of the cache that it cannot use, so suppress those warnings.
             return List.of(
                     "-XX:AOTCache=" + cache(service),
                     "-Xlog:aot*=error",
                     "-jar",
-                    takenApart(service).toString());
+                    extractedJar(service).toString());
         }
         return List.of("-jar", Services.jar(home, service).toString());
     }
 
-    private void prepareUnlessPrepared(Trial trial) {
-        String service = trial.service();
+    private void prepareIfStale(TrainingRun training) {
+        String service = training.service();
         try {
             // Two quickstarts may start from the same build at the same time.
             try (FileChannel file = FileChannel.open(
-                            Files.createDirectories(folder(service).getParent()).resolve(service + ".lock"),
+                            Files.createDirectories(cacheDirectory(service).getParent())
+                                    .resolve(service + ".lock"),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE);
                     FileLock _ = file.lock()) {
-                String build = build(service, trial.options());
-                if (!Files.exists(mark(service))
-                        || !Files.readString(mark(service)).equals(build)) {
-                    make(trial, build);
+                String fingerprint = fingerprint(service, training.options());
+                if (!Files.exists(markerFile(service))
+                        || !Files.readString(markerFile(service)).equals(fingerprint)) {
+                    createCache(training, fingerprint);
                 }
                 prepared.add(service);
             }
         } catch (IOException | ProcessFailedException e) {
-            announce.accept(service + " starts slower, from its jar: " + e.getMessage());
+            progress.accept(service + " will start more slowly, without an AOT cache: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** The mark is written last: a cache without it is made anew. */
-    private void make(Trial trial, String build) throws IOException, InterruptedException, ProcessFailedException {
-        String service = trial.service();
-        announce.accept(service + " is prepared to start faster (once for each build)");
-        FileTree.delete(folder(service));
-        List<String> takeApart = List.of(
-                Jvm.program(),
+    /** Writes the marker last, so that an incomplete cache is recreated. */
+    private void createCache(TrainingRun training, String fingerprint)
+            throws IOException, InterruptedException, ProcessFailedException {
+        String service = training.service();
+        progress.accept("creating the AOT cache of " + service + " (once per build)");
+        FileTree.delete(cacheDirectory(service));
+        List<String> extract = List.of(
+                Jvm.executable(),
                 "-Djarmode=tools",
                 "-jar",
                 Services.jar(home, service).toString(),
                 "extract",
                 "--destination",
-                folder(service).toString());
-        run(service, takeApart, Map.of());
-        List<String> trialRun = new ArrayList<>();
-        trialRun.add(Jvm.program());
-        trialRun.addAll(trial.options());
-        trialRun.addAll(List.of("-XX:AOTCacheOutput=" + cache(service), endOfTrial(service)));
-        trialRun.addAll(List.of("-jar", takenApart(service).toString()));
-        run(service, trialRun, trial.environment());
+                cacheDirectory(service).toString());
+        run(service, extract, Map.of());
+        List<String> trainingCommand = new ArrayList<>();
+        trainingCommand.add(Jvm.executable());
+        trainingCommand.addAll(training.options());
+        trainingCommand.addAll(List.of("-XX:AOTCacheOutput=" + cache(service), exitOption(service)));
+        trainingCommand.addAll(List.of("-jar", extractedJar(service).toString()));
+        run(service, trainingCommand, training.environment());
         if (!Files.exists(cache(service))) {
-            throw new IOException("no cache came of its trial start, see " + log(service));
+            throw new IOException("the training run produced no cache; see " + log(service));
         }
-        Files.writeString(mark(service), build);
+        Files.writeString(markerFile(service), fingerprint);
     }
 
     /**
-     * What ends the service once there is enough to learn from. A gateway goes on until it has answered requests of its own: those
-     * of its users come as fast as it starts, and the cache tells the compiler what they need.
+     * Returns the option that ends the training run. A gateway runs until it has served its warm-up requests, because
+     * real traffic arrives as soon as it starts, and the cache gives the compiler a profile for it.
      */
-    private static String endOfTrial(String service) {
+    private static String exitOption(String service) {
         return service.equals(Services.GATEWAY)
                 ? "-Dholdfast.gateway.exit-after-start=true"
                 : "-Dspring.context.exit=onRefresh";
@@ -154,30 +158,30 @@ public final class AotCaches {
 
     private void run(String service, List<String> command, Map<String, String> environment)
             throws IOException, InterruptedException, ProcessFailedException {
-        supervisor.runToEnd(
-                ProcessDefinition.passing(service + "-preparation", command, environment, log(service)), LIMIT);
+        supervisor.runToCompletion(
+                ProcessDefinition.oneShot(service + "-preparation", command, environment, log(service)), TIMEOUT);
     }
 
-    /** What the cache was made of: another Java, other options or other classes make another text. */
-    private String build(String service, List<String> options) throws IOException {
-        return System.getProperty("java.vm.version") + " " + Jvm.program() + " " + options + " "
+    /** Returns a text that changes with the JDK, the options or the classes. */
+    private String fingerprint(String service, List<String> options) throws IOException {
+        return System.getProperty("java.vm.version") + " " + Jvm.executable() + " " + options + " "
                 + Digest.ofEntries(Services.jar(home, service));
     }
 
-    private Path folder(String service) {
+    private Path cacheDirectory(String service) {
         return Services.jar(home, service).resolveSibling("quickstart").resolve(service);
     }
 
-    private Path takenApart(String service) {
-        return folder(service).resolve(Services.jar(home, service).getFileName());
+    private Path extractedJar(String service) {
+        return cacheDirectory(service).resolve(Services.jar(home, service).getFileName());
     }
 
     private Path cache(String service) {
-        return folder(service).resolve(service + ".aot");
+        return cacheDirectory(service).resolve(service + ".aot");
     }
 
-    private Path mark(String service) {
-        return folder(service).resolve("made-of.txt");
+    private Path markerFile(String service) {
+        return cacheDirectory(service).resolve("made-of.txt");
     }
 
     private Path log(String service) {

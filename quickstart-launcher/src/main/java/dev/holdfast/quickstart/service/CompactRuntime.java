@@ -6,7 +6,7 @@ import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
-import dev.holdfast.quickstart.process.Supervisor;
+import dev.holdfast.quickstart.process.ProcessSupervisor;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ public final class CompactRuntime {
         List<String> modules =
                 Stream.concat(COMBINED.stream(), Stream.of(Services.AGENT)).toList();
         Path launcher = Services.jar(home, Services.LAUNCHER);
-        StringBuilder build = new StringBuilder(Runtime.version() + " " + Jvm.program());
+        StringBuilder build = new StringBuilder(Runtime.version() + " " + Jvm.executable());
         build.append(' ').append(Digest.ofEntries(launcher));
         for (String module : modules) {
             build.append(' ').append(Digest.ofEntries(Services.jar(home, module)));
@@ -133,7 +133,7 @@ public final class CompactRuntime {
     }
 
     private List<String> command(String program, List<String> options, String mainClass) {
-        List<String> command = new ArrayList<>(List.of(Jvm.program()));
+        List<String> command = new ArrayList<>(List.of(Jvm.executable()));
         command.addAll(Jvm.COMMON_OPTIONS);
         command.addAll(JVM_OPTIONS);
         command.addAll(options);
@@ -155,7 +155,8 @@ public final class CompactRuntime {
      *
      * @throws ProcessFailedException if a dump fails or the quickstart is stopped first; no partial archive is used
      */
-    public void dumpArchives(Supervisor supervisor) throws IOException, InterruptedException, ProcessFailedException {
+    public void dumpArchives(ProcessSupervisor supervisor)
+            throws IOException, InterruptedException, ProcessFailedException {
         for (String program : recording.reversed()) {
             // The process still appends to its list, so the last line may be incomplete.
             String loaded = Files.readString(data.file(path(program + ".loaded")));
@@ -163,7 +164,7 @@ public final class CompactRuntime {
             Files.writeString(data.file(classList), loaded.substring(0, loaded.lastIndexOf('\n') + 1));
             String draft = path(program + ".jsa.new");
             List<String> command = new ArrayList<>(LOW_PRIORITY);
-            command.add(Jvm.program());
+            command.add(Jvm.executable());
             command.addAll(Jvm.COMMON_OPTIONS);
             command.addAll(JVM_OPTIONS);
             // JDK 25 dumps with the interpreter alone by default, which takes twice as long.
@@ -183,7 +184,7 @@ public final class CompactRuntime {
                     false,
                     "KILL",
                     Duration.ofSeconds(5));
-            supervisor.runToEnd(dump, DUMP_TIMEOUT);
+            supervisor.runToCompletion(dump, DUMP_TIMEOUT);
             Files.move(data.file(draft), data.file(path(program + ".jsa")), StandardCopyOption.ATOMIC_MOVE);
         }
     }

@@ -3,10 +3,13 @@ package dev.holdfast.quickstart.service;
 import java.nio.file.Path;
 import java.util.List;
 
-/** How the quickstart runs Java processes: with the Java it runs on itself, small and quick to start. */
+/**
+ * Common settings for the quickstart's Java processes. They use the launcher's JDK, and are tuned for low memory use
+ * and fast startup.
+ */
 public final class Jvm {
 
-    /** One collector thread and no waiting for a profile: a dozen of these share one small machine. */
+    /** Uses a single-threaded collector, because a dozen JVMs share one small machine. */
     public static final List<String> COMMON_OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
@@ -15,8 +18,8 @@ public final class Jvm {
 
     private Jvm() {}
 
-    /** The {@code java} program. */
-    public static String program() {
+    /** Returns the path of the {@code java} executable. */
+    public static String executable() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 }

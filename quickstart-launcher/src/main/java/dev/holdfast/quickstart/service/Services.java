@@ -5,7 +5,7 @@ import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.port.Ports;
 import dev.holdfast.quickstart.process.ProcessDefinition;
-import dev.holdfast.quickstart.process.Readiness;
+import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
 import java.net.URI;
@@ -39,15 +39,15 @@ public final class Services {
 
     public static final String LAUNCHER = "quickstart-launcher";
 
-    /** Of a database node. */
+    /** The agent of a database node. */
     public static final String AGENT = "node-agent";
 
-    /** The same program as the agent of a host, which is prepared in another way. */
+    /** The same jar in host mode, which needs its own cache. */
     private static final String HOST_AGENT = "host-agent";
 
     private static final String HOST = "http://127.0.0.1:";
 
-    /** A little more than the services themselves allow requests in progress. */
+    /** Slightly longer than the services' own drain timeout. */
     private static final Duration STOP_GRACE = Duration.ofSeconds(15);
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -59,12 +59,14 @@ public final class Services {
     private final Map<String, String> storeEnvironment;
     private final HttpClient client;
     private final AotCaches caches;
-    private final Path postgresPrograms;
+    private final Path postgresBinDir;
 
     /**
-     * @param storeEnvironment what a service needs to know to use the store
-     * @param postgresPrograms the folder with the programs that agents run
-     * @param caches how a service is launched
+     * Creates the definitions.
+     *
+     * @param storeEnvironment the variables with which a service connects to the store
+     * @param postgresBinDir the directory with the PostgreSQL binaries for the agents
+     * @param caches provides the launch arguments of each service
      */
     public Services(
             DataDirectory data,
@@ -74,7 +76,7 @@ public final class Services {
             Map<String, String> storeEnvironment,
             HttpClient client,
             AotCaches caches,
-            Path postgresPrograms) {
+            Path postgresBinDir) {
         this.data = data;
         this.secrets = secrets;
         this.ports = ports;
@@ -82,27 +84,27 @@ public final class Services {
         this.storeEnvironment = Map.copyOf(storeEnvironment);
         this.client = client;
         this.caches = caches;
-        this.postgresPrograms = postgresPrograms;
+        this.postgresBinDir = postgresBinDir;
     }
 
-    /** The name of the process of the observer with that number, from 1. */
+    /** Returns the process name of an observer. Numbers start at 1. */
     public static String healthProcess(int observer) {
         return HEALTH + "-" + observer;
     }
 
-    /** The options that a service's JVM is run with. */
+    /** Returns the JVM options of a service. */
     public static List<String> jvmOptions(String service) {
-        List<String> own = switch (service) {
+        List<String> specific = switch (service) {
             case GATEWAY -> List.of("-Xmx384m");
-            // Start-up and little load: the quick compiler alone starts faster and takes less memory.
+            // Under light load, C1 alone starts faster and uses less memory.
             case AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1", "-Dspring.aot.enabled=true");
             case HOST_AGENT -> List.of("-Xmx96m", "-XX:TieredStopAtLevel=1");
             default -> List.of("-Xmx192m", "-XX:TieredStopAtLevel=1");
         };
-        return Stream.concat(Jvm.COMMON_OPTIONS.stream(), own.stream()).toList();
+        return Stream.concat(Jvm.COMMON_OPTIONS.stream(), specific.stream()).toList();
     }
 
-    /** The jar that the build makes of a service. */
+    /** Returns the jar that the build produces for a service. */
     public static Path jar(Path home, String service) {
         String module = module(service);
         return home.resolve(module).resolve("target").resolve(module + ".jar");
@@ -112,25 +114,25 @@ public final class Services {
         return service.equals(HOST_AGENT) ? AGENT : service;
     }
 
-    /** How each service can be started once to make its cache. */
-    public List<AotCaches.Trial> trials() throws IOException {
-        Map<String, AotCaches.Trial> trials = new LinkedHashMap<>();
+    /** Returns one training run per service, for creating its AOT cache. */
+    public List<AotCaches.TrainingRun> trainingRuns() throws IOException {
+        Map<String, AotCaches.TrainingRun> trainingRuns = new LinkedHashMap<>();
         for (Launch launch : launches()) {
-            trials.putIfAbsent(
+            trainingRuns.putIfAbsent(
                     launch.service(),
-                    new AotCaches.Trial(launch.service(), jvmOptions(launch.service()), environment(launch)));
+                    new AotCaches.TrainingRun(launch.service(), jvmOptions(launch.service()), environment(launch)));
         }
-        return List.copyOf(trials.values());
+        return List.copyOf(trainingRuns.values());
     }
 
-    /** All services, in the order in which they are listed; to be asked for when the caches have been prepared. */
+    /** Defines the processes of all services. Call it after the caches have been prepared. */
     public List<ProcessDefinition> processes() throws IOException {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (Launch launch : launches()) {
             List<String> command = new ArrayList<>();
-            command.add(Jvm.program());
+            command.add(Jvm.executable());
             command.addAll(jvmOptions(launch.service()));
-            command.addAll(caches.launch(launch.service()));
+            command.addAll(caches.launchArguments(launch.service()));
             processes.add(definition(launch, command));
         }
         return List.copyOf(processes);
@@ -159,7 +161,7 @@ public final class Services {
         for (Launch launch : launches.reversed()) {
             Map<String, Object> settings = settings(launch);
             if (launch.service().equals(GATEWAY)) {
-                settings.put("holdfast.gateway.rehearsal", "0s");
+                settings.put("holdfast.gateway.warm-up-duration", "0s");
             }
             services.add(runtime.isolate(launch.service(), settings));
         }
@@ -171,7 +173,7 @@ public final class Services {
                 runtime.combinedCommand(),
                 environment,
                 data.log(COMBINED),
-                Readiness.all(launches.stream().map(this::readiness).toList()),
+                ReadinessProbe.all(launches.stream().map(this::readiness).toList()),
                 true,
                 "TERM",
                 STOP_GRACE.multipliedBy(2));
@@ -185,7 +187,7 @@ public final class Services {
         }
         launches.add(control(FAILOVER, FAILOVER, ports.failover(), Map.of()));
         launches.add(gateway());
-        for (int region = 1; layout.isSpread() && region <= layout.regions(); region++) {
+        for (int region = 1; layout.isMultiRegion() && region <= layout.regions(); region++) {
             launches.add(regionalGateway(region));
             launches.add(host(region));
         }
@@ -207,54 +209,55 @@ public final class Services {
                 layout.observers());
     }
 
-    private static Launch control(String process, String service, int port, Map<String, Object> more) {
-        Map<String, Object> settings = new HashMap<>(more);
+    private static Launch control(String process, String service, int port, Map<String, Object> overrides) {
+        Map<String, Object> settings = new HashMap<>(overrides);
         settings.put("server.port", port);
         return new Launch(process, service, port, port, settings);
     }
 
     private Launch agent(int number) throws IOException {
-        Map<String, Object> settings = DatabaseNodes.settings(number, data, secrets, ports, postgresPrograms);
+        Map<String, Object> settings = DatabaseNodes.settings(number, data, secrets, ports, postgresBinDir);
         int port = ports.agent(number);
         return new Launch(DatabaseNodes.name(number), AGENT, port, port, settings);
     }
 
     private Launch gateway() throws IOException {
-        Map<String, Object> role = layout.isSpread()
+        Map<String, Object> role = layout.isMultiRegion()
                 ? Map.of("holdfast.gateway.role", "GLOBAL", "holdfast.gateway.regional-gateways", "gateways")
                 : Map.of();
         return gateway(GATEWAY, ports.gateway(), ports.gatewayControl(), role);
     }
 
     private Launch regionalGateway(int number) throws IOException {
-        String region = layout.names().get(number - 1);
-        Map<String, Object> place = Map.of(
+        String region = layout.regionNames().get(number - 1);
+        Map<String, Object> locality = Map.of(
                 "holdfast.gateway.region",
                 region,
                 "holdfast.gateway.zone",
                 "a",
                 "holdfast.gateway.trusted-proxies",
                 List.of("127.0.0.1"),
-                // The global gateway has taken the listeners' ports of the first address.
+                // The global gateway already uses the listener ports on 127.0.0.1.
                 "holdfast.gateway.tcp.address",
                 "127.0.0." + (number + 1));
-        return gateway(Layout.gateway(region), ports.regionalGateway(number), ports.regionalControl(number), place);
+        return gateway(Layout.gateway(region), ports.regionalGateway(number), ports.regionalControl(number), locality);
     }
 
-    private Launch gateway(String process, int port, int controlPort, Map<String, Object> more) throws IOException {
-        Map<String, Object> settings = new HashMap<>(more);
+    private Launch gateway(String process, int port, int controlPort, Map<String, Object> overrides)
+            throws IOException {
+        Map<String, Object> settings = new HashMap<>(overrides);
         settings.put("holdfast.gateway.data-port", port);
         settings.put("holdfast.gateway.control-port", controlPort);
         settings.put(
                 "holdfast.gateway.snapshot-file",
-                data.folder(process.equals(GATEWAY) ? "gateway" : process)
+                data.subdirectory(process.equals(GATEWAY) ? "gateway" : process)
                         .resolve("snapshot.json")
                         .toString());
         return new Launch(process, GATEWAY, port, controlPort, settings);
     }
 
     private Launch host(int number) throws IOException {
-        String host = Layout.host(layout.names().get(number - 1));
+        String host = Layout.host(layout.regionNames().get(number - 1));
         int port = ports.host(number);
         Map<String, Object> settings = Map.of(
                 "server.port",
@@ -264,12 +267,12 @@ public final class Services {
                 "holdfast.agent.stop-with-agent",
                 true,
                 "holdfast.agent.state-directory",
-                data.folder(host).toString());
+                data.subdirectory(host).toString());
         return new Launch(host, HOST_AGENT, port, port, settings);
     }
 
-    private Readiness readiness(Launch launch) {
-        return Readiness.answers(client, URI.create(HOST + launch.actuatorPort() + "/actuator/health/readiness"));
+    private ReadinessProbe readiness(Launch launch) {
+        return ReadinessProbe.httpGet(client, URI.create(HOST + launch.actuatorPort() + "/actuator/health/readiness"));
     }
 
     private ProcessDefinition definition(Launch launch, List<String> command) throws IOException {
@@ -314,13 +317,13 @@ public final class Services {
 
     private List<String> gateways() {
         List<String> gateways = new ArrayList<>(List.of(HOST + ports.gatewayControl()));
-        for (int region = 1; layout.isSpread() && region <= layout.regions(); region++) {
+        for (int region = 1; layout.isMultiRegion() && region <= layout.regions(); region++) {
             gateways.add(HOST + ports.regionalControl(region));
         }
         return gateways;
     }
 
-    /** Every service knows everybody's hash, and in plain only the token that it calls the others with. */
+    /** Gives each service the hashes of all tokens, and the plaintext only of its own. */
     private Map<String, Object> access(String service) throws IOException {
         List<Map<String, Object>> tokens = new ArrayList<>();
         for (String scope : List.of(Secrets.ADMIN, Secrets.OPERATE, Secrets.READ)) {

@@ -1,4 +1,4 @@
-/** The Holdfast services as processes: their jars, their settings, their order. */
+/** Defines the processes of the Holdfast services: their jars, settings and startup sequence. */
 @NullMarked
 package dev.holdfast.quickstart.service;
 

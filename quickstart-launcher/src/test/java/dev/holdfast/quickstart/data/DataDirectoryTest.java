@@ -13,11 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 class DataDirectoryTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void isLockedWhileItIsOpen() throws IOException {
-        Path root = folder.resolve("some where");
+    void isLockedWhileOpen() throws IOException {
+        Path root = directory.resolve("some where");
         try (DataDirectory first = DataDirectory.open(root)) {
             assertThatThrownBy(() -> DataDirectory.open(root))
                     .isInstanceOf(DataDirectory.InUseException.class)
@@ -29,21 +29,21 @@ class DataDirectoryTest {
     }
 
     @Test
-    void createsFoldersThatOnlyTheOwnerEnters() throws IOException {
-        try (DataDirectory data = DataDirectory.open(folder.resolve("new"))) {
-            assertThat(rights(data.root())).isEqualTo("rwx------");
-            assertThat(rights(data.folder("inner"))).isEqualTo("rwx------");
+    void createsOwnerOnlyDirectories() throws IOException {
+        try (DataDirectory data = DataDirectory.open(directory.resolve("new"))) {
+            assertThat(permissions(data.root())).isEqualTo("rwx------");
+            assertThat(permissions(data.subdirectory("inner"))).isEqualTo("rwx------");
         }
     }
 
     @Test
-    void leavesTheRightsOfAnExistingFolderAlone() throws IOException {
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        DataDirectory.open(folder).close();
-        assertThat(rights(folder)).isEqualTo("rwxr-xr-x");
+    void preservesPermissionsOfExistingDirectory() throws IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        DataDirectory.open(directory).close();
+        assertThat(permissions(directory)).isEqualTo("rwxr-xr-x");
     }
 
-    private static String rights(Path path) throws IOException {
+    private static String permissions(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 }

@@ -13,33 +13,33 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger generated = new AtomicInteger();
 
     @Test
-    void keepsWhatItHasMadeUp() throws IOException {
+    void persistsGeneratedSecrets() throws IOException {
         String admin = open().get(Secrets.ADMIN);
         String read = open().get(Secrets.READ);
         assertThat(open().get(Secrets.ADMIN)).isEqualTo(admin).isNotEqualTo(read);
-        assertThat(made).hasValue(2);
+        assertThat(generated).hasValue(2);
     }
 
     @Test
-    void letsOnlyTheOwnerReadTheFile() throws IOException {
+    void fileIsReadableOnlyByOwner() throws IOException {
         open().get(Secrets.ADMIN);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("secrets.json"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("secrets.json"))))
                 .isEqualTo("rw-------");
     }
 
     @Test
-    void hashesAsServicesExpectIt() throws IOException {
-        Secrets secrets = Secrets.open(folder.resolve("secrets.json"), () -> "abc");
+    void hashesWithSha256() throws IOException {
+        Secrets secrets = Secrets.open(directory.resolve("secrets.json"), () -> "abc");
         assertThat(secrets.hash(Secrets.ADMIN))
                 .isEqualTo("ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
     }
 
     private Secrets open() throws IOException {
-        return Secrets.open(folder.resolve("secrets.json"), () -> "secret-" + made.incrementAndGet());
+        return Secrets.open(directory.resolve("secrets.json"), () -> "secret-" + generated.incrementAndGet());
     }
 }

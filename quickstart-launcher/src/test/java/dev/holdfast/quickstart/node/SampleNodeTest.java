@@ -31,7 +31,7 @@ class SampleNodeTest {
     }
 
     @Test
-    void saysWhoAnswers() throws Exception {
+    void identifiesItselfInResponse() throws Exception {
         HttpResponse<String> response = send("GET", "/");
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.headers().firstValue("x-served-by")).contains("node-9");
@@ -39,31 +39,31 @@ class SampleNodeTest {
     }
 
     @Test
-    void passesItsChecksWhileItFailsItsRequests() throws Exception {
+    void failsRequestsWhileHealthChecksPass() throws Exception {
         assertThat(send("POST", "/faults?status=503").statusCode()).isEqualTo(200);
         assertThat(send("GET", "/anything").statusCode()).isEqualTo(503);
         assertThat(send("GET", "/health").statusCode()).isEqualTo(200);
-        assertThat(send("GET", "/faults").body()).contains("\"requests\": 1", "\"faultyAnswers\": 1");
+        assertThat(send("GET", "/faults").body()).contains("\"requests\": 1", "\"faultyResponses\": 1");
         assertThat(send("POST", "/faults?status=none").statusCode()).isEqualTo(200);
         assertThat(send("GET", "/anything").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void failsItsChecksWhileItAnswersItsRequests() throws Exception {
+    void failsHealthChecksWhileRequestsSucceed() throws Exception {
         assertThat(send("POST", "/faults?health=500").statusCode()).isEqualTo(200);
         assertThat(send("GET", "/health").statusCode()).isEqualTo(500);
         assertThat(send("GET", "/").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void refusesFaultsThatItDoesNotUnderstand() throws Exception {
+    void rejectsInvalidFaults() throws Exception {
         assertThat(send("POST", "/faults?status=200").statusCode()).isEqualTo(400);
         assertThat(send("POST", "/faults").statusCode()).isEqualTo(400);
         assertThat(send("GET", "/slow?ms=never").statusCode()).isEqualTo(400);
     }
 
     @Test
-    void endsASlowAnswer() throws Exception {
+    void completesSlowResponse() throws Exception {
         assertThat(send("GET", "/slow?ms=20").body()).contains("node-9 begins", "node-9 ends after 20 ms");
     }
 

@@ -9,48 +9,51 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Collects everything that is wrong with one document, so that its author sees all of it at once. */
+/** Collects all validation errors of one document, so that they are reported in a single response. */
 public final class Violations {
 
-    /** A document of the largest size can break a rule on every line; nobody reads more than this. */
-    private static final int MAX_SHOWN = 100;
+    /** Caps the response size: a document of the maximum size can have an error on every line. */
+    private static final int MAX_REPORTED = 100;
 
-    private final List<FieldError> broken = new ArrayList<>();
+    private final List<FieldError> invalid = new ArrayList<>();
     private final Map<ProblemCode, List<FieldError>> conflicts = new EnumMap<>(ProblemCode.class);
 
-    /** A field that breaks a rule, whatever else is declared. */
+    /** Records a field that is invalid regardless of other resources. */
     public void add(String field, String message) {
-        broken.add(new FieldError(field, message));
+        invalid.add(new FieldError(field, message));
     }
 
-    /** A field that is right by itself and in conflict with what is declared already. */
-    public void conflict(ProblemCode code, String field, String message) {
+    /** Records a field that is valid by itself but conflicts with an existing resource. */
+    public void addConflict(ProblemCode code, String field, String message) {
         conflicts.computeIfAbsent(code, any -> new ArrayList<>()).add(new FieldError(field, message));
     }
 
-    /** All of it, broken rules first. */
+    /** Returns all errors, invalid fields before conflicts. */
     public List<FieldError> all() {
-        return Stream.concat(broken.stream(), conflicts.values().stream().flatMap(List::stream))
+        return Stream.concat(invalid.stream(), conflicts.values().stream().flatMap(List::stream))
                 .toList();
     }
 
-    /** Throws the problem that names every field found, unless none was. Broken rules come before conflicts. */
+    /**
+     * Throws a {@code ProblemException} that lists the errors, if there are any. Invalid fields take precedence over
+     * conflicts.
+     */
     public void throwIfAny() {
         List<FieldError> all = all();
         if (all.isEmpty()) {
             return;
         }
-        ProblemCode code = broken.isEmpty() ? conflicts.keySet().iterator().next() : ProblemCode.VALIDATION_FAILED;
+        ProblemCode code = invalid.isEmpty() ? conflicts.keySet().iterator().next() : ProblemCode.VALIDATION_FAILED;
         throw new ProblemException(
-                code, detail(all), all.stream().limit(MAX_SHOWN).toList());
+                code, detail(all), all.stream().limit(MAX_REPORTED).toList());
     }
 
     private static String detail(List<FieldError> all) {
         if (all.size() == 1) {
             return all.getFirst().field() + ": " + all.getFirst().message();
         }
-        return all.size() > MAX_SHOWN
-                ? all.size() + " fields break a rule; the first " + MAX_SHOWN + " are in errors."
-                : all.size() + " fields break a rule; see errors.";
+        return all.size() > MAX_REPORTED
+                ? all.size() + " fields are invalid; errors lists the first " + MAX_REPORTED + "."
+                : all.size() + " fields are invalid; see errors.";
     }
 }

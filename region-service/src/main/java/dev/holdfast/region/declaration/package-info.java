@@ -1,4 +1,4 @@
-/** What a declared topology must satisfy, and what declaring it changes. Pure: every fact comes in as an argument. */
+/** Validates topology declarations and computes the changes that they cause. Pure: all inputs are arguments. */
 @NullMarked
 package dev.holdfast.region.declaration;
 

@@ -8,7 +8,7 @@ import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.region.kubernetes.Labels;
+import dev.holdfast.region.kubernetes.KubernetesLabels;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,69 +21,81 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which nodes of a cluster have to change to be those that Kubernetes has in one region. */
+/** Computes the node changes that make a cluster match the Kubernetes endpoints of one region. */
 final class DiscoveryDecider {
 
     private DiscoveryDecider() {}
 
     /**
-     * @param delete first: another pod may have taken the name
-     * @param put new ones, and those that finish their requests
+     * The node changes to apply.
+     *
+     * @param delete nodes to delete; applied first, because another pod can have taken the name
+     * @param put new nodes and nodes that start draining
      */
     record Changes(Set<NodeId> delete, List<Node> put) {
 
-        boolean isNone() {
+        boolean isEmpty() {
             return put.isEmpty() && delete.isEmpty();
         }
     }
 
-    /** @param found all that Kubernetes has of the cluster in the region; a pod may be there once for each of its addresses */
-    static Changes decide(ClusterState.Members members, Region region, List<FoundNode> found) {
-        Map<NodeId, Node> known = members.nodes().stream().collect(Collectors.toMap(Node::id, Function.identity()));
-        Map<NodeId, FoundNode> pods = found.stream()
+    /**
+     * Computes the changes for one cluster.
+     *
+     * @param found all endpoints of the cluster in the region; a pod can appear once per address
+     */
+    static Changes decide(ClusterState.ClusterSnapshot clusterSnapshot, Region region, List<DiscoveredNode> found) {
+        Map<NodeId, Node> existing =
+                clusterSnapshot.nodes().stream().collect(Collectors.toMap(Node::id, Function.identity()));
+        Map<NodeId, DiscoveredNode> pods = found.stream()
                 .collect(Collectors.toMap(
-                        FoundNode::id,
+                        DiscoveredNode::id,
                         Function.identity(),
-                        (one, other) -> isOf(known.get(other.id()), other) ? other : one));
-        Set<Node> leaving = members.nodes().stream()
-                .filter(node -> node.region().equals(region.id()) && Labels.isDiscovered(node))
-                .filter(node -> !isOf(node, pods.get(node.id())) || isEnding(node, pods.get(node.id())))
+                        (one, other) -> matchesPod(existing.get(other.id()), other) ? other : one));
+        Set<Node> leaving = clusterSnapshot.nodes().stream()
+                .filter(node -> node.region().equals(region.id()) && KubernetesLabels.isDiscovered(node))
+                .filter(node -> !matchesPod(node, pods.get(node.id())) || shouldDrain(node, pods.get(node.id())))
                 .collect(Collectors.toCollection(HashSet::new));
-        Set<Node> serving =
-                members.nodes().stream().filter(members::takesTraffic).collect(Collectors.toSet());
+        Set<Node> serving = clusterSnapshot.nodes().stream()
+                .filter(clusterSnapshot::takesTraffic)
+                .collect(Collectors.toSet());
         if (leaving.containsAll(serving)) {
-            // They may still answer, and nobody else does yet. When they don't, they are found unhealthy and leave
-            // then. But who has to make room for another pod of its name goes, one at a look.
+            // These nodes might still respond, and no other node serves yet. If they stop responding, they become
+            // unhealthy and are removed then. A node whose name a new pod has taken is still removed, one per
+            // reconciliation.
             Optional<Node> replaced = serving.stream()
-                    .filter(node -> pods.containsKey(node.id()) && !isOf(node, pods.get(node.id())))
+                    .filter(node -> pods.containsKey(node.id()) && !matchesPod(node, pods.get(node.id())))
                     .min(Comparator.comparing(Node::id));
             leaving.removeAll(serving);
             replaced.ifPresent(leaving::add);
         }
-        Set<NodeId> gone = leaving.stream()
-                .filter(node -> !isOf(node, pods.get(node.id())))
+        Set<NodeId> deleted = leaving.stream()
+                .filter(node -> !matchesPod(node, pods.get(node.id())))
                 .map(Node::id)
                 .collect(Collectors.toSet());
-        Stream<Node> ending = leaving.stream()
-                .filter(node -> !gone.contains(node.id()))
+        Stream<Node> draining = leaving.stream()
+                .filter(node -> !deleted.contains(node.id()))
                 .map(node -> node.withAdminState(AdminState.DRAINING));
-        Stream<Node> coming = pods.values().stream()
-                .filter(pod -> !known.containsKey(pod.id()) || gone.contains(pod.id()))
-                .map(pod -> declared(members.cluster().id(), region, pod));
-        return new Changes(gone, Stream.concat(ending, coming).toList());
+        Stream<Node> added = pods.values().stream()
+                .filter(pod -> !existing.containsKey(pod.id()) || deleted.contains(pod.id()))
+                .map(pod -> toNode(clusterSnapshot.cluster().id(), region, pod));
+        return new Changes(deleted, Stream.concat(draining, added).toList());
     }
 
-    /** Whether the node is the pod. One of the same name at another address is another pod, which has to join. */
-    private static boolean isOf(@Nullable Node node, @Nullable FoundNode pod) {
+    /**
+     * Returns whether the node represents the pod. The same name at another address is a different pod, which must
+     * synchronize first.
+     */
+    private static boolean matchesPod(@Nullable Node node, @Nullable DiscoveredNode pod) {
         return node != null && pod != null && node.address().equals(pod.address());
     }
 
-    /** What operators have ordered stays, unless the pod is being ended. */
-    private static boolean isEnding(Node node, @Nullable FoundNode pod) {
+    /** Only an enabled node is drained when its pod terminates; an admin state set by an operator is preserved. */
+    private static boolean shouldDrain(Node node, @Nullable DiscoveredNode pod) {
         return pod != null && pod.terminating() && node.adminState() == AdminState.ENABLED;
     }
 
-    private static Node declared(ClusterId cluster, Region region, FoundNode found) {
+    private static Node toNode(ClusterId cluster, Region region, DiscoveredNode found) {
         return new Node(
                 found.id(),
                 cluster,
@@ -94,7 +106,7 @@ final class DiscoveryDecider {
                         .findFirst()
                         .orElse(region.zones().getFirst()),
                 found.address(),
-                // One of a deployment gets its share of the traffic from that.
+                // A pod that belongs to a deployment receives its weight from that deployment.
                 found.release().isPresent() ? 0 : Node.DEFAULT_WEIGHT,
                 FailoverTraits.DEFAULT,
                 labels(found),
@@ -103,9 +115,9 @@ final class DiscoveryDecider {
                 Revision.NONE);
     }
 
-    private static Map<String, String> labels(FoundNode found) {
-        Map<String, String> labels = new HashMap<>(Labels.DISCOVERED);
-        found.release().ifPresent(release -> labels.put(Node.RELEASE, release));
+    private static Map<String, String> labels(DiscoveredNode found) {
+        Map<String, String> labels = new HashMap<>(KubernetesLabels.DISCOVERED);
+        found.release().ifPresent(release -> labels.put(Node.RELEASE_LABEL, release));
         return labels;
     }
 }

@@ -1,4 +1,4 @@
-/** Nodes that Kubernetes runs, kept in step with it. */
+/** Discovers nodes from Kubernetes endpoints. */
 @NullMarked
 package dev.holdfast.region.discovery;
 

@@ -9,9 +9,9 @@ import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.HeldLease;
 import dev.holdfast.platform.store.Leases;
-import dev.holdfast.region.load.TrafficDesk;
+import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.region.load.RegionTrafficPoller;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -22,20 +22,20 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
-/** Wires what looks after regions. */
+/** Configures region monitoring and evacuation. */
 @Configuration(proxyBeanMethods = false)
 @Import(ServiceDiscoveryConfiguration.class)
 @EnableConfigurationProperties({EvacuationSettings.class, AccessSettings.class})
 class EvacuationConfiguration {
 
-    /** How long regions go without being looked after when the replica that does dies. */
+    /** How long regions go unmonitored after the replica that holds the lease crashes. */
     private static final Duration LEASE_TIME_TO_LIVE = Duration.ofSeconds(3);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** One virtual thread for each call; how many there are is bounded by those that ask. */
+    /** Runs each call on a virtual thread; the callers bound the concurrency. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService regionCalls() {
         return Executors.newThreadPerTaskExecutor(
@@ -43,50 +43,53 @@ class EvacuationConfiguration {
     }
 
     @Bean
-    TrafficDesk trafficDesk(
+    RegionTrafficPoller regionTrafficPoller(
             RestClient.Builder builder, ServiceDirectory services, AccessSettings access, ExecutorService regionCalls) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
-        return new TrafficDesk(
-                clients.byAddress(RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), ANSWER_TIMEOUT),
+        return new RegionTrafficPoller(
+                clients.byAddress(RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT),
                 services.isConfigured(ServiceId.GATEWAYS),
                 regionCalls,
                 System::nanoTime);
     }
 
     @Bean
-    RegionWatch regionWatch(
-            ClusterStateStore store, ClusterStateReplica replica, TrafficDesk traffic, EvacuationSettings settings) {
-        return new RegionWatch(store, replica::state, traffic, settings.limits());
+    RegionMonitor regionMonitor(
+            ClusterStateStore store,
+            ClusterStateReplica replica,
+            RegionTrafficPoller traffic,
+            EvacuationSettings settings) {
+        return new RegionMonitor(store, replica::state, traffic, settings.limits());
     }
 
     @Bean
-    EvacuationRunner evacuationRunner(
+    EvacuationReconciler evacuationReconciler(
             ClusterStateStore store,
             Leases leases,
             ClusterStateReplica replica,
-            RegionWatch watch,
+            RegionMonitor monitor,
             RestClient.Builder builder,
             ServiceDirectory services,
             AccessSettings access,
             ExecutorService regionCalls,
             EvacuationSettings settings) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
-        return new EvacuationRunner(
+        return new EvacuationReconciler(
                         store,
-                        new HeldLease(
+                        new RenewingLease(
                                 leases,
                                 "evacuations",
                                 "region-service-" + UUID.randomUUID(),
                                 LEASE_TIME_TO_LIVE,
                                 System::nanoTime),
-                        watch,
-                        new PrimaryMoves(
+                        monitor,
+                        new SwitchoverRequester(
                                 clients.replicas(
-                                        PrimariesApi.class, services.addresses(ServiceId.FAILOVER), ANSWER_TIMEOUT),
+                                        PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT),
                                 regionCalls,
                                 System::nanoTime),
                         settings,
                         Thread.ofPlatform().name("regions").factory())
-                .follow(replica);
+                .subscribeTo(replica);
     }
 }

@@ -8,15 +8,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * When regions count as failed, and what happens then.
+ * Settings for region failure detection and automatic evacuation.
  *
- * @param interval how often regions are looked at, and evacuations go on
- * @param automatic whether a region that has failed is taken out of service
- * @param downPercent of its nodes, at least two, from which on it has failed
- * @param errorPercent of its answers from which on it has failed, if other regions do better
- * @param failedAfter how long it has to be so
- * @param stabilizationWindow how long it has to be well until its traffic comes back by itself
- * @param hold how long each stage of that goes well before the next one
+ * @param interval how often regions and evacuations are reconciled
+ * @param automatic whether a failed region is taken out of service automatically
+ * @param downPercent percentage of down nodes (at least two nodes) at which a region counts as failed
+ * @param errorPercent error rate at which a region counts as failed, provided that other regions do better
+ * @param failedAfter how long the failure must persist
+ * @param stabilizationWindow how long a region must be healthy before automatic failback starts
+ * @param hold how long each failback stage must be healthy before the next one starts
  */
 @ConfigurationProperties("holdfast.region.evacuations")
 public record EvacuationSettings(
@@ -33,25 +33,25 @@ public record EvacuationSettings(
                 || failedAfter.isNegative()
                 || stabilizationWindow.isNegative()
                 || hold.isNegative()) {
-            throw new IllegalArgumentException(
-                    "holdfast.region.evacuations needs an interval longer than 0, and no duration below 0");
+            throw new IllegalArgumentException("holdfast.region.evacuations.interval must be positive, and "
+                    + "failed-after, stabilization-window and hold must not be negative");
         }
         if (downPercent < 1 || downPercent > 100 || errorPercent < 1 || errorPercent > 100) {
-            throw new IllegalArgumentException(
-                    "holdfast.region.evacuations.down-percent and error-percent lie between 1 and 100");
+            throw new IllegalArgumentException("holdfast.region.evacuations.down-percent and "
+                    + "error-percent must be between 1 and 100 (got " + downPercent + " and " + errorPercent + ")");
         }
     }
 
-    RegionHealth.Limits limits() {
-        return new RegionHealth.Limits(downPercent, errorPercent);
+    RegionHealth.Thresholds limits() {
+        return new RegionHealth.Thresholds(downPercent, errorPercent);
     }
 
-    /** How a region comes back that has failed. */
-    EvacuationPlan planOfFailures() {
+    /** Returns the plan that governs the failback of a failed region. */
+    EvacuationPlan automaticEvacuationPlan() {
         return new EvacuationPlan(
                 EvacuationPlan.DEFAULT.stages(),
                 hold,
-                EvacuationPlan.DEFAULT.maxUtilisation(),
+                EvacuationPlan.DEFAULT.maxUtilization(),
                 true,
                 List.of(),
                 stabilizationWindow);

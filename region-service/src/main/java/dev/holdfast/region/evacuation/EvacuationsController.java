@@ -1,9 +1,9 @@
 package dev.holdfast.region.evacuation;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.DeploymentActionRequest;
 import dev.holdfast.api.EvacuationRequest;
@@ -12,17 +12,17 @@ import dev.holdfast.api.Page;
 import dev.holdfast.api.RegionHealthView;
 import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.evacuation.EvacuationId;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.evacuation.plan.EvacuationAction;
-import dev.holdfast.region.evacuation.plan.Impacts;
-import dev.holdfast.region.evacuation.plan.RegionHealth;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
-import dev.holdfast.region.safety.ControlSetting;
-import dev.holdfast.region.topology.RegionTopology;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.evacuation.plan.EvacuationAction;
+import dev.holdfast.region.evacuation.plan.ImpactEstimator;
+import dev.holdfast.region.evacuation.plan.RegionHealth;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
+import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.topology.RegionService;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -43,22 +43,26 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /api/v1/evacuations}, and what regions are to each other. */
+/** Serves {@code /api/v1/evacuations} and region health. */
 @RestController
 @RequestMapping("/api/v1")
 @Tag(name = "Evacuations")
 class EvacuationsController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final Evacuations evacuations;
-    private final RegionWatch watch;
+    private final WriteExecutor writeExecutor;
+    private final EvacuationService evacuationService;
+    private final RegionMonitor monitor;
 
-    EvacuationsController(ClusterStateStore store, Writes writes, Evacuations evacuations, RegionWatch watch) {
+    EvacuationsController(
+            ClusterStateStore store,
+            WriteExecutor writeExecutor,
+            EvacuationService evacuationService,
+            RegionMonitor monitor) {
         this.store = store;
-        this.writes = writes;
-        this.evacuations = evacuations;
-        this.watch = watch;
+        this.writeExecutor = writeExecutor;
+        this.evacuationService = evacuationService;
+        this.monitor = monitor;
     }
 
     @GetMapping("/regions/{region}/health")
@@ -67,10 +71,10 @@ class EvacuationsController {
             summary = "Get region health",
             description = "Includes the estimated impact of losing the region.")
     RegionHealthView health(@PathVariable RegionId region) {
-        RegionWatch.Seen seen = watch.look();
+        RegionMonitor.Observation observed = monitor.observe();
         RegionHealth health =
-                Optional.ofNullable(seen.health().get(region)).orElseThrow(() -> RegionTopology.notDeclared(region));
-        ControlSetting control = seen.control(region);
+                Optional.ofNullable(observed.health().get(region)).orElseThrow(() -> RegionService.notFound(region));
+        ControlSetting control = observed.control(region);
         return new RegionHealthView(
                 region,
                 control.state(),
@@ -78,13 +82,13 @@ class EvacuationsController {
                 health.nodes(),
                 health.down(),
                 health.failure().map(RegionHealth.Failure::reason),
-                Impacts.of(region, seen.state(), seen.loads()),
-                Optional.ofNullable(seen.evacuations().get(region)).map(Evacuation::id));
+                ImpactEstimator.estimate(region, observed.state(), observed.loads()),
+                Optional.ofNullable(observed.evacuations().get(region)).map(Evacuation::id));
     }
 
     @GetMapping("/evacuations")
     @Operation(operationId = "listEvacuations", summary = "List evacuations", description = "Sorted by ID.")
-    Page<EvacuationView> all(
+    Page<EvacuationView> list(
             @RequestParam Optional<RegionId> region,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<EvacuationId> after) {
@@ -93,14 +97,14 @@ class EvacuationsController {
                 .sorted(Comparator.comparing(Evacuation::id))
                 .map(EvacuationView::of)
                 .toList());
-        return Pages.of(found, evacuation -> evacuation.id().value(), after.map(EvacuationId::value), limit);
+        return Pagination.page(found, evacuation -> evacuation.id().value(), after.map(EvacuationId::value), limit);
     }
 
     @GetMapping("/evacuations/{id}")
     @Operation(operationId = "getEvacuation", summary = "Get an evacuation")
-    EvacuationView one(@PathVariable EvacuationId id, HttpServletResponse response) {
-        EvacuationView evacuation = store.read(view -> EvacuationView.of(Evacuations.require(view, id)));
-        return Answers.tagged(response, evacuation.version(), evacuation);
+    EvacuationView get(@PathVariable EvacuationId id, HttpServletResponse response) {
+        EvacuationView evacuation = store.read(view -> EvacuationView.of(EvacuationService.require(view, id)));
+        return ResourceResponses.withEtag(response, evacuation.version(), evacuation);
     }
 
     @PostMapping(
@@ -117,13 +121,13 @@ class EvacuationsController {
             responseCode = "202",
             description = "Started",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = EvacuationView.class)))
-    ResponseEntity<?> begin(
-            @PathVariable RegionId region, @RequestBody EvacuationRequest wanted, WriteRequest request) {
-        RegionWatch.Seen seen = watch.look();
-        return writes.perform(
+    ResponseEntity<?> start(@PathVariable RegionId region, @RequestBody EvacuationRequest body, WriteRequest request) {
+        RegionMonitor.Observation observed = monitor.observe();
+        return writeExecutor.execute(
                 request,
-                Optional.of(wanted),
-                change -> evacuations.begin(change, region, wanted, Impacts.of(region, seen.state(), seen.loads())));
+                Optional.of(body),
+                change -> evacuationService.start(
+                        change, region, body, ImpactEstimator.estimate(region, observed.state(), observed.loads())));
     }
 
     @PostMapping(path = "/evacuations/{id}/pause", consumes = JSON, produces = JSON)
@@ -136,8 +140,8 @@ class EvacuationsController {
             description = "Paused",
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> pause(
-            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, EvacuationAction.PAUSE, wanted, request);
+            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, EvacuationAction.PAUSE, body, request);
     }
 
     @PostMapping(path = "/evacuations/{id}/resume", consumes = JSON, produces = JSON)
@@ -147,11 +151,11 @@ class EvacuationsController {
             description = "Resumed",
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> resume(
-            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, EvacuationAction.RESUME, wanted, request);
+            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, EvacuationAction.RESUME, body, request);
     }
 
-    @PostMapping(path = "/evacuations/{id}/return", consumes = JSON, produces = JSON)
+    @PostMapping(path = "/evacuations/{id}/failback", consumes = JSON, produces = JSON)
     @Operation(
             operationId = "failBackToRegion",
             summary = "Fail back to a region",
@@ -160,9 +164,9 @@ class EvacuationsController {
             responseCode = "202",
             description = "Accepted",
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
-    ResponseEntity<?> comeBack(
-            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, EvacuationAction.RETURN, wanted, request);
+    ResponseEntity<?> failBack(
+            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, EvacuationAction.FAILBACK, body, request);
     }
 
     @PostMapping(path = "/evacuations/{id}/abort", consumes = JSON, produces = JSON)
@@ -175,15 +179,15 @@ class EvacuationsController {
             description = "Aborted",
             content = @Content(schema = @Schema(implementation = EvacuationView.class)))
     ResponseEntity<?> abort(
-            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, EvacuationAction.ABORT, wanted, request);
+            @PathVariable EvacuationId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, EvacuationAction.ABORT, body, request);
     }
 
-    private ResponseEntity<?> act(
-            EvacuationId id, EvacuationAction action, DeploymentActionRequest wanted, WriteRequest request) {
-        return writes.perform(
+    private ResponseEntity<?> applyAction(
+            EvacuationId id, EvacuationAction action, DeploymentActionRequest body, WriteRequest request) {
+        return writeExecutor.execute(
                 request,
-                Optional.of(wanted),
-                change -> evacuations.act(change, request.preconditions(), id, action, wanted));
+                Optional.of(body),
+                change -> evacuationService.applyAction(change, request.preconditions(), id, action, body));
     }
 }

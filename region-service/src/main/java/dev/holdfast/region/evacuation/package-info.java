@@ -1,4 +1,4 @@
-/** Regions that are taken out of service, because they failed or an operator wants it, and brought back. */
+/** Takes regions out of service, after a failure or on request, and fails traffic back to them. */
 @NullMarked
 package dev.holdfast.region.evacuation;
 

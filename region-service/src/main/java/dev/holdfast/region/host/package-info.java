@@ -1,4 +1,4 @@
-/** The way to the agents of hosts. */
+/** HTTP clients for host agents. */
 @NullMarked
 package dev.holdfast.region.host;
 

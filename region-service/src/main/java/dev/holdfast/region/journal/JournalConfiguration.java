@@ -12,15 +12,15 @@ import org.springframework.context.annotation.Configuration;
 class JournalConfiguration {
 
     @Bean
-    JournalStreams journalStreams(ClusterStateStore store, JournalSettings settings) {
-        return new JournalStreams(
+    JournalStreamManager journalStreams(ClusterStateStore store, JournalSettings settings) {
+        return new JournalStreamManager(
                 store, settings, Thread.ofVirtual().name("journal-stream-", 0).factory(), System::nanoTime);
     }
 
     @Bean
-    MeterBinder journalStreamCount(JournalStreams streams) {
-        return registry -> Gauge.builder("holdfast.journal.streams", streams, JournalStreams::count)
-                .description("Clients that follow the journal on this replica")
+    MeterBinder journalStreamCount(JournalStreamManager manager) {
+        return registry -> Gauge.builder("holdfast.journal.streams", manager, JournalStreamManager::count)
+                .description("Number of open journal streams on this replica")
                 .register(registry);
     }
 }

@@ -24,18 +24,18 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** {@code /api/v1/journal}. */
+/** Serves {@code /api/v1/journal}. */
 @RestController
 @RequestMapping("/api/v1/journal")
 @Tag(name = "Journal")
 class JournalController {
 
     private final ClusterStateStore store;
-    private final JournalStreams streams;
+    private final JournalStreamManager manager;
 
-    JournalController(ClusterStateStore store, JournalStreams streams) {
+    JournalController(ClusterStateStore store, JournalStreamManager manager) {
         this.store = store;
-        this.streams = streams;
+        this.manager = manager;
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -47,7 +47,7 @@ class JournalController {
                     @RequestParam
                     Optional<@Min(0) Long> after) {
         List<JournalEvent> events =
-                store.read(view -> view.journal(query.filter(), after.map(Revision::new), limit + 1));
+                store.read(view -> view.journal(query.toFilter(), after.map(Revision::new), limit + 1));
         List<JournalEventView> page =
                 events.stream().limit(limit).map(JournalEventView::of).toList();
         return new Page<>(
@@ -65,6 +65,6 @@ class JournalController {
             @ParameterObject JournalQuery query,
             @RequestHeader("Last-Event-ID") Optional<@Min(0) Long> lastEventId,
             @Parameter(description = "Starts after this revision.") @RequestParam Optional<@Min(0) Long> after) {
-        return streams.open(query.filter(), lastEventId.or(() -> after).map(Revision::new));
+        return manager.open(query.toFilter(), lastEventId.or(() -> after).map(Revision::new));
     }
 }

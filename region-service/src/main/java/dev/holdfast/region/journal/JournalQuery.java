@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The filter of the journal as it stands in a query; what is left out matches everything. */
+/** The journal filter as query parameters. An omitted parameter matches all events. */
 record JournalQuery(
         @Parameter(description = "Filters by event type. Repeatable.") @Nullable
         Set<EventType> type,
@@ -35,14 +35,17 @@ record JournalQuery(
 
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
-    /** What no store can hold or compare is a problem that names the field. */
-    JournalFilter filter() {
+    /**
+     * Converts the query. Throws a {@code ProblemException} that names the field if a store could not represent or
+     * compare its value.
+     */
+    JournalFilter toFilter() {
         require(
-                actor == null || actor.codePoints().noneMatch(JournalQuery::isNoText),
+                actor == null || actor.codePoints().noneMatch(JournalQuery::isControlOrSurrogate),
                 "actor",
-                "must hold no control characters");
-        require(isInRange(from), "from", "must be a time in the years 1 to 9999");
-        require(isInRange(to), "to", "must be a time in the years 1 to 9999");
+                "must not contain control characters");
+        require(isInRange(from), "from", "must be between the years 1 and 9999");
+        require(isInRange(to), "to", "must be between the years 1 and 9999");
         return new JournalFilter(
                 type == null ? Set.of() : type,
                 Optional.ofNullable(region),
@@ -53,13 +56,13 @@ record JournalQuery(
                 Optional.ofNullable(to));
     }
 
-    private static void require(boolean holds, String field, String message) {
-        if (!holds) {
+    private static void require(boolean condition, String field, String message) {
+        if (!condition) {
             throw ProblemException.ofField(ProblemCode.MALFORMED_REQUEST, field, message);
         }
     }
 
-    private static boolean isNoText(int character) {
+    private static boolean isControlOrSurrogate(int character) {
         return Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE;
     }
 

@@ -5,11 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How the journal is streamed.
+ * Settings for journal streaming.
  *
- * @param heartbeat how often a stream without events shows that it lives
- * @param maxStreams how many clients one replica serves at once
- * @param maxStreamDuration after which a stream ends; its client resumes where it was
+ * @param heartbeat how often an idle stream sends a heartbeat
+ * @param maxStreams maximum number of concurrent streams per replica
+ * @param maxStreamDuration maximum lifetime of a stream, after which the client reconnects and resumes
  */
 @ConfigurationProperties("holdfast.region.journal")
 public record JournalSettings(
@@ -20,10 +20,12 @@ public record JournalSettings(
     public JournalSettings {
         if (!heartbeat.isPositive() || !maxStreamDuration.isPositive()) {
             throw new IllegalArgumentException(
-                    "holdfast.region.journal.heartbeat and .max-stream-duration must be longer than 0");
+                    "holdfast.region.journal.heartbeat and max-stream-duration must be positive (got " + heartbeat
+                            + " and " + maxStreamDuration + ")");
         }
         if (maxStreams < 1) {
-            throw new IllegalArgumentException("holdfast.region.journal.max-streams must be 1 or more");
+            throw new IllegalArgumentException(
+                    "holdfast.region.journal.max-streams must be at least 1 (got " + maxStreams + ")");
         }
     }
 }

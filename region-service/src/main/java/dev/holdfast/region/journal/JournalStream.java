@@ -21,14 +21,14 @@ import org.springframework.http.MediaType;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * One client that follows the journal. It holds one batch of events at most: a slow client is read to more slowly, and one
- * that takes nothing is given up by the server's write timeout.
+ * Streams the journal to one client. Buffers at most one batch, so a slow client applies backpressure; the write
+ * timeout of the server disconnects a stalled client.
  */
 final class JournalStream {
 
     private static final Logger log = LoggerFactory.getLogger(JournalStream.class);
 
-    private static final int BATCH = 200;
+    private static final int BATCH_SIZE = 200;
 
     private static final long RECONNECT_MILLIS = 1_000;
 
@@ -40,7 +40,7 @@ final class JournalStream {
     private final JournalFilter filter;
     private final SseEmitter emitter;
     private final CountDownLatch ended = new CountDownLatch(1);
-    private Revision held;
+    private Revision position;
     private long sentAt;
 
     JournalStream(
@@ -54,13 +54,13 @@ final class JournalStream {
         this.settings = settings;
         this.nanoClock = nanoClock;
         this.filter = filter;
-        this.held = start;
+        this.position = start;
         this.emitter = emitter;
         emitter.onCompletion(this::end);
         emitter.onError(failure -> end());
     }
 
-    /** Lets {@link #run} return within a heartbeat, and the client know at once. */
+    /** Closes the response immediately. {@link #run} returns within one heartbeat interval. */
     void end() {
         if (ended.getCount() > 0) {
             ended.countDown();
@@ -82,12 +82,12 @@ final class JournalStream {
             while (!hasEnded()
                     && nanoClock.getAsLong() - start
                             < settings.maxStreamDuration().toNanos()) {
-                follow();
+                sendNewEvents();
             }
         } catch (IOException e) {
-            log.debug("a client left the journal's stream at revision {}", held, e);
+            log.debug("journal stream client disconnected at revision {}", position, e);
         } catch (RuntimeException e) {
-            log.error("a stream of the journal failed at revision {}; its client resumes there", held, e);
+            log.error("journal stream failed at revision {}; the client can resume from there", position, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -95,21 +95,21 @@ final class JournalStream {
         }
     }
 
-    private void follow() throws IOException, InterruptedException {
+    private void sendNewEvents() throws IOException, InterruptedException {
         try {
-            Revision newest = store.awaitChangeAfter(held, untilHeartbeat());
+            Revision newest = store.awaitChangeAfter(position, untilHeartbeat());
             if (hasEnded()) {
                 return;
             }
-            if (!newest.equals(held)) {
-                send(store.read(this::next));
+            if (!newest.equals(position)) {
+                send(store.read(this::readNextBatch));
             }
         } catch (StoreUnavailableException e) {
             ended.await(STORE_RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
-        // Also where events are many and the filter hides all of them.
+        // A heartbeat is also due when events keep arriving but the filter excludes all of them.
         if (!untilHeartbeat().isPositive()) {
-            heartbeat();
+            sendHeartbeat();
         }
     }
 
@@ -117,14 +117,14 @@ final class JournalStream {
         return settings.heartbeat().minusNanos(nanoClock.getAsLong() - sentAt);
     }
 
-    /** What comes behind the revision held; without events when some of them are gone. */
+    /** The events after the current position. {@code events} is empty if some of them are no longer available. */
     private record Batch(Optional<List<JournalEvent>> events, Revision newest) {}
 
-    private Batch next(StateView view) {
+    private Batch readNextBatch(StateView view) {
         Revision newest = view.revision();
-        // A store that was restored from a backup is behind what the client has seen.
-        boolean wentBack = held.isAfter(newest);
-        return new Batch(wentBack ? Optional.empty() : view.eventsAfter(held, BATCH), newest);
+        // A store that was restored from a backup can be behind the position of the client.
+        boolean storeIsBehind = position.isAfter(newest);
+        return new Batch(storeIsBehind ? Optional.empty() : view.eventsAfter(position, BATCH_SIZE), newest);
     }
 
     private void send(Batch batch) throws IOException {
@@ -135,11 +135,11 @@ final class JournalStream {
                     .data(
                             Map.of(
                                     "after",
-                                    held.value(),
+                                    position.value(),
                                     "resumesAfter",
                                     batch.newest().value()),
                             MediaType.APPLICATION_JSON));
-            held = batch.newest();
+            position = batch.newest();
             return;
         }
         for (JournalEvent event : batch.events().get()) {
@@ -149,20 +149,20 @@ final class JournalStream {
                         .name("journal")
                         .data(JournalEventView.of(event), MediaType.APPLICATION_JSON));
             }
-            held = event.revision();
+            position = event.revision();
         }
     }
 
-    /** Also tells the client how far it has come, past the events that its filter hides. */
-    private void heartbeat() throws IOException {
-        send(SseEmitter.event().id(held.toString()).comment("alive"));
+    /** Also reports the current position, which advances past events that the filter excludes. */
+    private void sendHeartbeat() throws IOException {
+        send(SseEmitter.event().id(position.toString()).comment("alive"));
     }
 
     private void send(SseEmitter.SseEventBuilder event) throws IOException {
         try {
             emitter.send(event);
         } catch (IllegalStateException e) {
-            throw new IOException("the answer has ended", e);
+            throw new IOException("the response has already completed", e);
         }
         sentAt = nanoClock.getAsLong();
     }

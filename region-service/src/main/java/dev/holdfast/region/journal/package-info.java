@@ -1,4 +1,4 @@
-/** The journal API: what happened and why, in pages and as a live stream. */
+/** The journal API: lists events in pages and streams them live. */
 @NullMarked
 package dev.holdfast.region.journal;
 

@@ -16,16 +16,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * The Kubernetes clusters that run releases, and whose Services have nodes.
+ * Settings for the Kubernetes clusters that run releases and provide discovered nodes.
  *
- * @param regions by the id of the region that each stands in; default: none
- * @param interval how often nodes are compared with what Kubernetes has, besides whenever that changes
- * @param timeout of one answer
+ * @param regions the Kubernetes cluster of each region; default: none
+ * @param interval how often nodes are resynchronized, in addition to watch events
+ * @param timeout timeout of one API request
  */
 @Validated
 @ConfigurationProperties("holdfast.region.kubernetes")
 public record KubernetesSettings(
-        @DefaultValue Map<RegionId, Source> regions,
+        @DefaultValue Map<RegionId, ClusterAccess> regions,
 
         @DefaultValue("5s") @DurationMin(millis = 100) @DurationMax(minutes = 10)
         Duration interval,
@@ -34,26 +34,29 @@ public record KubernetesSettings(
         Duration timeout) {
 
     /**
-     * One Kubernetes cluster.
+     * Connection settings for one Kubernetes cluster.
      *
-     * @param kubeconfig a file, such as one that a Secret is mounted as; default: the cluster that the service itself runs in
-     * @param namespace whose Services are looked at, and where releases run; default: all, and the one of the kubeconfig
+     * @param kubeconfig path to a kubeconfig file, such as a mounted Secret; default: the cluster in which this service
+     *     runs
+     * @param namespace the namespace in which Services are watched and releases run; default: watch all namespaces and
+     *     deploy to that of the kubeconfig
      */
-    public record Source(Optional<File> kubeconfig, Optional<String> namespace) {}
+    public record ClusterAccess(Optional<File> kubeconfig, Optional<String> namespace) {}
 
     public KubernetesSettings {
         regions = Map.copyOf(regions);
     }
 
-    /** A client that opens nothing yet. */
-    public KubernetesClient client(Source source) {
+    /** Creates a client without opening a connection. */
+    public KubernetesClient newClient(ClusterAccess clusterAccess) {
         int millis = Math.toIntExact(timeout.toMillis());
-        Config found = source.kubeconfig().map(Config::fromKubeconfig).orElseGet(() -> Config.autoConfigure(null));
+        Config found =
+                clusterAccess.kubeconfig().map(Config::fromKubeconfig).orElseGet(() -> Config.autoConfigure(null));
         Config config = new ConfigBuilder(found)
                 .withConnectionTimeout(millis)
                 .withRequestTimeout(millis)
                 .build();
-        source.namespace().ifPresent(config::setNamespace);
+        clusterAccess.namespace().ifPresent(config::setNamespace);
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 }

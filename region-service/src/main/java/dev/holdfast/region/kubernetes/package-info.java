@@ -1,4 +1,4 @@
-/** Kubernetes as a place where releases run: what it is given, and what it says of that. */
+/** Deploys releases to Kubernetes and observes their state. */
 @NullMarked
 package dev.holdfast.region.kubernetes;
 

@@ -1,4 +1,4 @@
-/** Work that one replica of region-service does for all. */
+/** Control loops that run on one region-service replica at a time. */
 @NullMarked
 package dev.holdfast.region.lease;
 

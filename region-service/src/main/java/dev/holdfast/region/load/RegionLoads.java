@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What each cluster with routes serves in each region, and could.
+ * The load and capacity of each cluster with routes, by region.
  *
- * @param preferences of clusters that ask some regions first
- * @param known whether so many gateways have told their traffic that there can't be much more
+ * @param preferences the region preferences of the clusters that have them
+ * @param known whether enough gateways have reported for the rates to be nearly complete
  */
 public record RegionLoads(
         Map<ClusterId, Map<RegionId, Load>> clusters, Map<ClusterId, RegionPreference> preferences, boolean known) {
@@ -26,9 +26,11 @@ public record RegionLoads(
     public static final RegionLoads UNKNOWN = new RegionLoads(Map.of(), false);
 
     /**
-     * @param rate requests a second
-     * @param nodes that take traffic
-     * @param capacity requests a second that these could serve; empty when the cluster doesn't say
+     * The load of one cluster in one region.
+     *
+     * @param rate requests per second
+     * @param nodes the number of nodes that receive traffic
+     * @param capacity requests per second that those nodes can serve; empty if the cluster does not declare it
      */
     public record Load(double rate, int nodes, OptionalDouble capacity) {}
 
@@ -37,28 +39,36 @@ public record RegionLoads(
         preferences = Map.copyOf(preferences);
     }
 
-    /** Of clusters whose regions are all alike. */
+    /** Creates loads for clusters without region preferences. */
     public RegionLoads(Map<ClusterId, Map<RegionId, Load>> clusters, boolean known) {
         this(clusters, Map.of(), known);
     }
 
-    public static RegionLoads of(ClusterState state, Traffic traffic) {
+    public static RegionLoads of(ClusterState state, TrafficRates traffic) {
         Map<ClusterId, Map<RegionId, Load>> clusters = new HashMap<>();
         Map<ClusterId, RegionPreference> preferences = new HashMap<>();
-        state.clusters().forEach((id, members) -> {
-            if (!members.cluster().settings().routes().isEmpty()) {
-                clusters.put(id, loads(members, traffic));
-                members.cluster().settings().balancing().regions().ifPresent(its -> preferences.put(id, its));
+        state.clusters().forEach((id, clusterSnapshot) -> {
+            if (!clusterSnapshot.cluster().settings().routes().isEmpty()) {
+                clusters.put(id, loads(clusterSnapshot, traffic));
+                clusterSnapshot
+                        .cluster()
+                        .settings()
+                        .balancing()
+                        .regions()
+                        .ifPresent(preference -> preferences.put(id, preference));
             }
         });
-        return new RegionLoads(clusters, preferences, traffic.told() != Traffic.Told.TOO_FEW);
+        return new RegionLoads(clusters, preferences, traffic.coverage() != TrafficRates.Coverage.INCOMPLETE);
     }
 
-    private static Map<RegionId, Load> loads(ClusterState.Members members, Traffic traffic) {
-        ClusterId id = members.cluster().id();
-        Optional<Integer> nodeRate = members.cluster().settings().limits().nodeRate();
+    private static Map<RegionId, Load> loads(ClusterState.ClusterSnapshot clusterSnapshot, TrafficRates traffic) {
+        ClusterId id = clusterSnapshot.cluster().id();
+        Optional<Integer> nodeRate =
+                clusterSnapshot.cluster().settings().limits().nodeRate();
         Map<RegionId, Integer> nodes = new HashMap<>();
-        members.nodes().forEach(node -> nodes.merge(node.region(), members.takesTraffic(node) ? 1 : 0, Integer::sum));
+        clusterSnapshot
+                .nodes()
+                .forEach(node -> nodes.merge(node.region(), clusterSnapshot.takesTraffic(node) ? 1 : 0, Integer::sum));
         Map<RegionId, Load> loads = new HashMap<>();
         nodes.forEach((region, count) -> loads.put(
                 region,
@@ -70,7 +80,7 @@ public record RegionLoads(
         return loads;
     }
 
-    /** Requests a second of all clusters there. */
+    /** Returns the requests per second of all clusters in the region. */
     public double rate(RegionId region) {
         return clusters.values().stream()
                 .map(regions -> regions.get(region))
@@ -79,8 +89,8 @@ public record RegionLoads(
                 .sum();
     }
 
-    /** Percent of the requests to all regions that the region serves; 0 when there are none. */
-    public int share(RegionId region) {
+    /** Returns the percentage of all requests that the region serves; 0 if there are none. */
+    public int sharePercent(RegionId region) {
         double all = clusters.values().stream()
                 .flatMap(regions -> regions.values().stream())
                 .mapToDouble(Load::rate)
@@ -89,32 +99,35 @@ public record RegionLoads(
     }
 
     /**
-     * Percent of its capacity that each cluster comes to where its requests go, when a part of what it serves in {@code region} moves away.
-     * Without clusters of unknown capacity, and those of which nothing moves.
+     * Returns the utilization of each cluster in the target regions, in percent, after part of its traffic moves away
+     * from {@code region}. Omits clusters with unknown capacity or no traffic to move.
      *
-     * @param moved from 0 to 1
+     * @param fraction the fraction of traffic that moves, from 0 to 1
      */
-    public Map<ClusterId, Integer> utilisationWithout(RegionId region, double moved) {
-        Map<ClusterId, Integer> utilisation = new TreeMap<>();
+    public Map<ClusterId, Integer> utilizationAfterShift(RegionId region, double fraction) {
+        Map<ClusterId, Integer> utilization = new TreeMap<>();
         clusters.forEach((id, regions) -> {
-            Collection<Load> receiving = receiving(id, region);
-            double leaving =
-                    Optional.ofNullable(regions.get(region)).map(Load::rate).orElse(0.0) * moved;
-            double rate = leaving + receiving.stream().mapToDouble(Load::rate).sum();
-            double capacity = receiving.stream()
+            Collection<Load> targets = targetLoads(id, region);
+            double shiftedRate =
+                    Optional.ofNullable(regions.get(region)).map(Load::rate).orElse(0.0) * fraction;
+            double rate = shiftedRate + targets.stream().mapToDouble(Load::rate).sum();
+            double capacity = targets.stream()
                     .mapToDouble(load -> load.capacity().orElse(0))
                     .sum();
             boolean known =
                     regions.values().stream().anyMatch(load -> load.capacity().isPresent());
-            if (known && leaving > 0) {
-                utilisation.put(id, (int) Math.min(1000, Math.ceil(100 * rate / capacity)));
+            if (known && shiftedRate > 0) {
+                utilization.put(id, (int) Math.min(1000, Math.ceil(100 * rate / capacity)));
             }
         });
-        return utilisation;
+        return utilization;
     }
 
-    /** The region that gets all that leaves {@code region}, where the cluster's order says which; otherwise all others together. */
-    private Collection<Load> receiving(ClusterId cluster, RegionId region) {
+    /**
+     * Returns the load of the next preferred region if the cluster defines one, and otherwise the loads of all other
+     * regions.
+     */
+    private Collection<Load> targetLoads(ClusterId cluster, RegionId region) {
         Map<RegionId, Load> others = new HashMap<>(clusters.getOrDefault(cluster, Map.of()));
         others.remove(region);
         Set<RegionId> serving = others.entrySet().stream()
@@ -122,7 +135,7 @@ public record RegionLoads(
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         Optional.ofNullable(preferences.get(cluster))
-                .flatMap(preference -> preference.next(serving))
+                .flatMap(preference -> preference.failoverRegion(serving))
                 .ifPresent(next -> others.keySet().retainAll(Set.of(next)));
         return others.values();
     }

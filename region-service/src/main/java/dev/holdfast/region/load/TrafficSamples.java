@@ -12,32 +12,36 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What one gateway has counted lately, of which rates are made. Safe for use by many threads. */
+/** Recent counter samples from one gateway, from which rates are computed. Thread-safe. */
 final class TrafficSamples {
 
-    /** Shorter, and a rate is chance; longer, and it tells of the past. */
+    /** A shorter window makes rates noisy, and a longer one makes them stale. */
     static final Duration WINDOW = Duration.ofSeconds(10);
 
-    /** Who has been silent for longer is down rather than busy, or cut off from us for a moment. */
+    /** A gateway that is unreachable for longer is considered down, rather than busy or briefly partitioned. */
     private static final Duration LOST_AFTER = Duration.ofMinutes(1);
 
-    private final long begunAt;
+    private final long firstPollNanos;
     private final Deque<Sample> samples = new ArrayDeque<>();
 
-    /** @param now when it is asked first */
+    /**
+     * Creates an empty history.
+     *
+     * @param now the time of the first poll, in monotonic nanoseconds
+     */
     TrafficSamples(long now) {
-        this.begunAt = now;
+        this.firstPollNanos = now;
     }
 
-    private record Sample(long nanos, GatewayTrafficView counted) {}
+    private record Sample(long nanos, GatewayTrafficView report) {}
 
-    /** The place of counts. */
-    record Place(ClusterId cluster, RegionId region) {}
+    /** Identifies a set of counters. */
+    record CounterKey(ClusterId cluster, RegionId region) {}
 
-    synchronized void add(long nanos, GatewayTrafficView counted) {
-        samples.addLast(new Sample(nanos, counted));
-        // One from before the window is kept, so that rates are over the whole of it.
-        while (samples.size() > 2 && isBefore(second(), nanos)) {
+    synchronized void add(long nanos, GatewayTrafficView report) {
+        samples.addLast(new Sample(nanos, report));
+        // Retain one sample from before the window, so that rates cover the entire window.
+        while (samples.size() > 2 && isOutsideWindow(second(), nanos)) {
             samples.removeFirst();
         }
     }
@@ -48,59 +52,66 @@ final class TrafficSamples {
         return each.next();
     }
 
-    private static boolean isBefore(Sample sample, long nanos) {
+    private static boolean isOutsideWindow(Sample sample, long nanos) {
         return nanos - sample.nanos() > WINDOW.toNanos();
     }
 
-    /** Whether its rates are known. */
-    synchronized boolean tells(long now) {
-        return samples.size() >= 2 && !isBefore(samples.getLast(), now);
+    /** Returns whether there are enough recent samples to compute rates. */
+    synchronized boolean hasRates(long now) {
+        return samples.size() >= 2 && !isOutsideWindow(samples.getLast(), now);
     }
 
     synchronized boolean isLost(long now) {
-        long heardAt = samples.isEmpty() ? begunAt : samples.getLast().nanos();
-        return now - heardAt > LOST_AFTER.toNanos();
+        long lastReportNanos =
+                samples.isEmpty() ? firstPollNanos : samples.getLast().nanos();
+        return now - lastReportNanos > LOST_AFTER.toNanos();
     }
 
-    /** Whether it is a global gateway; false while that isn't known. */
+    /** Returns whether this is a global gateway; false until the first sample arrives. */
     synchronized boolean isGlobal() {
-        return !samples.isEmpty() && samples.getLast().counted().global();
+        return !samples.isEmpty() && samples.getLast().report().global();
     }
 
-    /** The last that it has told; empty of a gateway that has been silent for longer than the window. */
+    /** Returns the latest report, or empty if it is older than the window. */
     synchronized Optional<GatewayTrafficView> newest(long now) {
-        return samples.isEmpty() || isBefore(samples.getLast(), now)
+        return samples.isEmpty() || isOutsideWindow(samples.getLast(), now)
                 ? Optional.empty()
-                : Optional.of(samples.getLast().counted());
+                : Optional.of(samples.getLast().report());
     }
 
-    /** Nothing of a gateway that has been silent for longer than the window, or hasn't answered twice. */
-    synchronized Map<Place, Rate> rates(long now) {
-        if (!tells(now)) {
+    /**
+     * Returns the rates, or an empty map if there are fewer than two samples or the latest is older than the window.
+     */
+    synchronized Map<CounterKey, ResponseRate> rates(long now) {
+        if (!hasRates(now)) {
             return Map.of();
         }
         Sample first = samples.getFirst();
         Sample last = samples.getLast();
         double seconds = (last.nanos() - first.nanos()) / 1e9;
-        Map<Place, GatewayTrafficView.Led> before = new HashMap<>();
-        first.counted().led().forEach(led -> before.put(new Place(led.cluster(), led.region()), led));
-        Map<Place, Rate> rates = new HashMap<>();
-        for (GatewayTrafficView.Led led : last.counted().led()) {
-            Place place = new Place(led.cluster(), led.region());
-            rates.put(place, rate(led, before.get(place), seconds));
+        Map<CounterKey, GatewayTrafficView.Forwarded> before = new HashMap<>();
+        first.report()
+                .forwarded()
+                .forEach(counters -> before.put(new CounterKey(counters.cluster(), counters.region()), counters));
+        Map<CounterKey, ResponseRate> rates = new HashMap<>();
+        for (GatewayTrafficView.Forwarded counters : last.report().forwarded()) {
+            CounterKey key = new CounterKey(counters.cluster(), counters.region());
+            rates.put(key, rate(counters, before.get(key), seconds));
         }
         return rates;
     }
 
-    private static Rate rate(GatewayTrafficView.Led now, GatewayTrafficView.@Nullable Led before, double seconds) {
-        // Who counts less than before has begun anew.
-        GatewayTrafficView.Led base =
-                before == null || before.answers() > now.answers() || before.errors() > now.errors()
-                        ? new GatewayTrafficView.Led(now.cluster(), now.region(), 0, 0, Duration.ZERO)
+    private static ResponseRate rate(
+            GatewayTrafficView.Forwarded now, GatewayTrafficView.@Nullable Forwarded before, double seconds) {
+        // A counter that has decreased indicates a gateway restart.
+        GatewayTrafficView.Forwarded base =
+                before == null || before.responses() > now.responses() || before.errors() > now.errors()
+                        ? new GatewayTrafficView.Forwarded(now.cluster(), now.region(), 0, 0, Duration.ZERO)
                         : before;
-        return new Rate(
-                (now.answers() - base.answers()) / seconds,
+        return new ResponseRate(
+                (now.responses() - base.responses()) / seconds,
                 (now.errors() - base.errors()) / seconds,
-                Duration.ofNanos((long) (now.waited().minus(base.waited()).toNanos() / seconds)));
+                Duration.ofNanos(
+                        (long) (now.totalLatency().minus(base.totalLatency()).toNanos() / seconds)));
     }
 }

@@ -1,4 +1,4 @@
-/** How many requests clusters get in each region, and how many they could take. */
+/** Measures the load and capacity of clusters in each region. */
 @NullMarked
 package dev.holdfast.region.load;
 

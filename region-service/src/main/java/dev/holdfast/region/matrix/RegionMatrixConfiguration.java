@@ -7,36 +7,36 @@ import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.region.load.TrafficDesk;
+import dev.holdfast.region.load.RegionTrafficPoller;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
 
-/** Wires what compares regions. */
+/** Configures the region matrix and its metrics. */
 @Configuration(proxyBeanMethods = false)
 class RegionMatrixConfiguration {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     @Bean
-    RegionMatrix regionMatrix(
+    RegionMatrixService regionMatrix(
             ClusterStateStore store,
             ClusterStateReplica replica,
-            TrafficDesk traffic,
+            RegionTrafficPoller traffic,
             RestClient.Builder builder,
             ServiceDirectory services,
             AccessSettings access,
             MeterRegistry meters) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
-        new LinkMeters(meters, traffic).follow(replica);
-        return new RegionMatrix(
+        new RegionLinkMetrics(meters, traffic).subscribeTo(replica);
+        return new RegionMatrixService(
                 store,
                 replica::state,
                 traffic,
-                clients.replicas(ReplicationApi.class, services.addresses(ServiceId.FAILOVER), ANSWER_TIMEOUT));
+                clients.replicas(ReplicationApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT));
     }
 }

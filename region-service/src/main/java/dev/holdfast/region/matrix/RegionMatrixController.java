@@ -6,14 +6,14 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /api/v1/region-matrix}. */
+/** Serves {@code /api/v1/region-matrix}. */
 @RestController
 @Tag(name = "Regions")
 class RegionMatrixController {
 
-    private final RegionMatrix matrix;
+    private final RegionMatrixService matrix;
 
-    RegionMatrixController(RegionMatrix matrix) {
+    RegionMatrixController(RegionMatrixService matrix) {
         this.matrix = matrix;
     }
 
@@ -23,6 +23,6 @@ class RegionMatrixController {
             summary = "Get the region matrix",
             description = "Shows latency, reachability and replication lag between regions.")
     RegionMatrixView matrix() {
-        return matrix.look();
+        return matrix.currentMatrix();
     }
 }

@@ -1,4 +1,4 @@
-/** What regions are to one another. */
+/** Latency, reachability and replication lag between regions. */
 @NullMarked
 package dev.holdfast.region.matrix;
 

@@ -9,19 +9,22 @@ final class MergePatch {
 
     private MergePatch() {}
 
-    /** What {@code patch} makes of {@code target}; neither is changed. As deep as the patch, whose depth its reader bounds. */
+    /**
+     * Returns {@code target} with {@code patch} applied, modifying neither. Recursion is bounded by the depth of the
+     * patch, which the parser limits.
+     */
     static JsonNode apply(JsonNode target, JsonNode patch) {
-        if (!(patch instanceof ObjectNode members)) {
+        if (!(patch instanceof ObjectNode fields)) {
             return patch;
         }
         ObjectNode result =
                 target instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
-        members.properties().forEach(member -> {
-            JsonNode value = member.getValue();
+        fields.properties().forEach(field -> {
+            JsonNode value = field.getValue();
             if (value.isNull()) {
-                result.remove(member.getKey());
+                result.remove(field.getKey());
             } else {
-                result.set(member.getKey(), apply(result.path(member.getKey()), value));
+                result.set(field.getKey(), apply(result.path(field.getKey()), value));
             }
         });
         return result;

@@ -1,4 +1,4 @@
-/** What all writes of the API have in common: preconditions, idempotency keys, dry runs, and how documents are read. */
+/** Shared handling of API writes: preconditions, idempotency keys, dry runs and document processing. */
 @NullMarked
 package dev.holdfast.region.request;
 

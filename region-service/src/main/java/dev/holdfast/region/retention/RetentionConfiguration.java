@@ -16,16 +16,16 @@ import org.springframework.scheduling.config.FixedDelayTask;
 @EnableConfigurationProperties(RetentionSettings.class)
 class RetentionConfiguration {
 
-    /** Lets a service that has just started serve first. */
-    private static final Duration FIRST = Duration.ofMinutes(1);
+    /** Gives a newly started service time to begin serving first. */
+    private static final Duration INITIAL_DELAY = Duration.ofMinutes(1);
 
     @Bean
-    Retention retention(StoreRetention store, Leases leases, RetentionSettings settings) {
-        return new Retention(store, leases, settings, "region-service-" + UUID.randomUUID());
+    RetentionJob retention(StoreRetention store, Leases leases, RetentionSettings settings) {
+        return new RetentionJob(store, leases, settings, "region-service-" + UUID.randomUUID());
     }
 
     @Bean
-    SchedulingConfigurer retentionSchedule(Retention retention, RetentionSettings settings) {
-        return tasks -> tasks.addFixedDelayTask(new FixedDelayTask(retention::run, settings.interval(), FIRST));
+    SchedulingConfigurer retentionSchedule(RetentionJob retention, RetentionSettings settings) {
+        return tasks -> tasks.addFixedDelayTask(new FixedDelayTask(retention::run, settings.interval(), INITIAL_DELAY));
     }
 }

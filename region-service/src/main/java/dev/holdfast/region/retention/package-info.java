@@ -1,4 +1,4 @@
-/** Deletes what the store no longer has to keep. */
+/** Prunes expired data from the store. */
 @NullMarked
 package dev.holdfast.region.retention;
 

@@ -11,53 +11,55 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What operators do to a deployment that isn't over. */
+/** Operator actions on an unfinished deployment. */
 public enum DeploymentAction {
-    /** It stays as far as it is. Lost instances are replaced all the same. */
+    /** Holds the deployment at its current progress. Lost instances are still replaced. */
     PAUSE {
         @Override
-        Deployment on(Deployment deployment, String why, Instant now) {
-            return deployment.enters(DeploymentState.PAUSED, Optional.of(why), now);
+        Deployment transition(Deployment deployment, String reason, Instant now) {
+            return deployment.transitionTo(DeploymentState.PAUSED, Optional.of(reason), now);
         }
     },
-    /** It goes on after a pause, or although a region has failed. What was held or kept begins anew. */
+    /** Continues after a pause or a region failure. Hold times and scale-down delays restart. */
     RESUME {
         @Override
-        Deployment on(Deployment deployment, String why, Instant now) {
-            Map<RegionId, Rollout> onward = new HashMap<>();
-            deployment.regions().forEach((region, rollout) -> onward.put(region, resumed(rollout, now)));
-            return deployment.with(onward).enters(DeploymentState.RUNNING, Optional.empty(), now);
+        Deployment transition(Deployment deployment, String reason, Instant now) {
+            Map<RegionId, Rollout> resumedRollouts = new HashMap<>();
+            deployment.regions().forEach((region, rollout) -> resumedRollouts.put(region, restartPhase(rollout, now)));
+            return deployment.with(resumedRollouts).transitionTo(DeploymentState.RUNNING, Optional.empty(), now);
         }
     },
-    /** The regions that hold a step, or keep the instances before, don't wait any longer. */
+    /** Ends the current hold or scale-down delay in every region. */
     PROMOTE {
         @Override
-        Deployment on(Deployment deployment, String why, Instant now) {
+        Deployment transition(Deployment deployment, String reason, Instant now) {
             Map<RegionId, Rollout> promoted = new HashMap<>();
             deployment.regions().forEach((region, rollout) -> promoted.put(region, rollout.promote()));
             return deployment.with(promoted);
         }
     },
-    /** Every region goes back to what it ran before. Doing it twice changes nothing. */
+    /** Rolls every region back to its previous release. Idempotent. */
     ABORT {
         @Override
-        Deployment on(Deployment deployment, String why, Instant now) {
-            return deployment.state() == DeploymentState.RETURNING
+        Deployment transition(Deployment deployment, String reason, Instant now) {
+            return deployment.state() == DeploymentState.ROLLING_BACK
                     ? deployment
-                    : DeploymentDecider.returning(deployment, why, now);
+                    : DeploymentDecider.rollBack(deployment, reason, now);
         }
     };
 
     /**
-     * The deployment after it; empty when its state doesn't allow that.
+     * Returns the updated deployment, or empty if its state does not allow this action.
      *
-     * @param why who did it and for which reason
+     * @param reason who requested the action, and why
      */
-    public Optional<Deployment> apply(Deployment deployment, String why, Instant now) {
-        return possibleIn().contains(deployment.state()) ? Optional.of(on(deployment, why, now)) : Optional.empty();
+    public Optional<Deployment> apply(Deployment deployment, String reason, Instant now) {
+        return allowedStates().contains(deployment.state())
+                ? Optional.of(transition(deployment, reason, now))
+                : Optional.empty();
     }
 
-    private Set<DeploymentState> possibleIn() {
+    private Set<DeploymentState> allowedStates() {
         return switch (this) {
             case PAUSE, PROMOTE -> EnumSet.of(DeploymentState.RUNNING);
             case RESUME -> EnumSet.of(DeploymentState.PAUSED, DeploymentState.HALTED);
@@ -67,12 +69,12 @@ public enum DeploymentAction {
         };
     }
 
-    abstract Deployment on(Deployment deployment, String why, Instant now);
+    abstract Deployment transition(Deployment deployment, String reason, Instant now);
 
-    private static Rollout resumed(Rollout rollout, Instant now) {
+    private static Rollout restartPhase(Rollout rollout, Instant now) {
         return switch (rollout.phase()) {
-            case DEPLOYING, KEEPING -> rollout.enters(rollout.phase(), now);
-            case WAITING, DONE, RETURNING, RETURNED -> rollout;
+            case DEPLOYING, AWAITING_SCALE_DOWN -> rollout.transitionTo(rollout.phase(), now);
+            case WAITING, DONE, ROLLING_BACK, ROLLED_BACK -> rollout;
         };
     }
 }

@@ -18,27 +18,30 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides how a deployment goes on: which regions begin, what each of them does next, and what becomes of the others when one has failed.
- * The newest deployment of an application is decided on for ever: one that is over keeps its regions as it left them.
+ * Decides the next step of a deployment: which regions start, what each region does, and how a failure in one region
+ * affects the others. The latest deployment of an application is reconciled indefinitely, so a finished deployment
+ * maintains its regions in their final state.
  */
 public final class DeploymentDecider {
 
     private DeploymentDecider() {}
 
     /**
-     * @param next the deployment as it stands then
-     * @param make how many new instances of each release, by region
-     * @param remove instances that get no new requests from now on, and end
-     * @param weights of those instances whose nodes need another one
+     * The result of one step.
+     *
+     * @param next the updated deployment
+     * @param create the number of instances to create, by region and release
+     * @param remove instances to drain and stop
+     * @param weights the desired weights of the nodes
      */
     public record Decision(
             Deployment next,
-            Map<RegionId, Map<Long, Integer>> make,
+            Map<RegionId, Map<Long, Integer>> create,
             List<NodeId> remove,
             Map<NodeId, Integer> weights) {
 
         public Decision {
-            make = Map.copyOf(make);
+            create = Map.copyOf(create);
             remove = List.copyOf(remove);
             weights = Map.copyOf(weights);
         }
@@ -48,52 +51,59 @@ public final class DeploymentDecider {
         Deployment deployment = snapshot.deployment();
         Map<RegionId, Rollout> rollouts = new TreeMap<>(deployment.regions());
         if (deployment.state() == DeploymentState.RUNNING) {
-            begun(snapshot)
+            regionsToStart(snapshot)
                     .forEach(region -> rollouts.computeIfPresent(
-                            region, (_, rollout) -> rollout.enters(Rollout.Phase.DEPLOYING, snapshot.now())));
+                            region, (_, rollout) -> rollout.transitionTo(Rollout.Phase.DEPLOYING, snapshot.now())));
         }
-        Map<RegionId, Map<Long, Integer>> make = new HashMap<>();
+        Map<RegionId, Map<Long, Integer>> create = new HashMap<>();
         List<NodeId> remove = new ArrayList<>();
         Map<NodeId, Integer> weights = new HashMap<>();
         new TreeMap<>(rollouts).forEach((id, rollout) -> {
-            RegionSnapshot region = region(snapshot, id, rollout);
-            RegionDecider.Decision decision =
-                    isHalted(deployment) ? RegionDecider.halted(region) : RegionDecider.decide(region);
+            RegionRolloutSnapshot region = regionSnapshot(snapshot, id, rollout);
+            RegionRolloutDecider.Decision decision = isHalted(deployment)
+                    ? RegionRolloutDecider.decideHalted(region)
+                    : RegionRolloutDecider.decide(region);
             rollouts.put(id, decision.next());
-            ReplicaDecider.Changes changes = ReplicaDecider.decide(decision.wanted(), region.replicas());
-            if (!changes.make().isEmpty()) {
-                make.put(id, changes.make());
+            ReplicaDecider.Changes changes = ReplicaDecider.decide(decision.desired(), region.replicas());
+            if (!changes.create().isEmpty()) {
+                create.put(id, changes.create());
             }
             remove.addAll(changes.remove());
-            weights.putAll(Weights.of(decision.next(), region));
+            weights.putAll(TrafficWeights.compute(decision.next(), region));
         });
         return new Decision(
-                outcome(snapshot, deployment.with(rollouts), newFailure(deployment, rollouts)), make, remove, weights);
+                resolveState(snapshot, deployment.with(rollouts), newFailure(deployment, rollouts)),
+                create,
+                remove,
+                weights);
     }
 
     private static boolean isHalted(Deployment deployment) {
         return switch (deployment.state()) {
             case PAUSED, HALTED -> true;
-            case RUNNING, RETURNING, SUCCEEDED, FAILED, ABORTED -> false;
+            case RUNNING, ROLLING_BACK, SUCCEEDED, FAILED, ABORTED -> false;
         };
     }
 
-    private static RegionSnapshot region(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        DeploymentSnapshot.InRegion there =
-                snapshot.regions().getOrDefault(id, new DeploymentSnapshot.InRegion(0, List.of(), Map.of()));
-        return new RegionSnapshot(
+    private static RegionRolloutSnapshot regionSnapshot(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
+        DeploymentSnapshot.RegionState regional =
+                snapshot.regions().getOrDefault(id, new DeploymentSnapshot.RegionState(0, List.of(), Map.of()));
+        return new RegionRolloutSnapshot(
                 snapshot.now(),
                 snapshot.deployment().plan(),
                 snapshot.deployment().number(),
                 rollout,
-                there.nodes(),
-                there.replicas(),
+                regional.nodes(),
+                regional.replicas(),
                 snapshot.deployment().state().isFinal(),
-                there.answered());
+                regional.releaseStats());
     }
 
-    /** The regions of the first wave that has not begun, if all before it have gone well for long enough. */
-    private static List<RegionId> begun(DeploymentSnapshot snapshot) {
+    /**
+     * Returns the regions of the first wave that has not started, provided that all earlier waves have completed their
+     * bake time.
+     */
+    private static List<RegionId> regionsToStart(DeploymentSnapshot snapshot) {
         Map<RegionId, Rollout> rollouts = snapshot.deployment().regions();
         for (List<RegionId> planned : waves(snapshot.deployment())) {
             List<RegionId> wave = planned.stream()
@@ -113,27 +123,31 @@ public final class DeploymentDecider {
     }
 
     private static Rollout rollout(Map<RegionId, Rollout> rollouts, RegionId region) {
-        return Objects.requireNonNull(rollouts.get(region), "waves hold the deployment's regions alone");
+        return Objects.requireNonNull(
+                rollouts.get(region), "a wave contains a region that is not part of the deployment");
     }
 
-    /** Whether the region has no part in the deployment, as it wants no instance. In the end it gets what has proven itself elsewhere. */
+    /**
+     * Returns whether the region is skipped because it needs no instances. It is finally assigned the release that
+     * succeeded elsewhere.
+     */
     private static boolean isIdle(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
         return rollout.phase() == Rollout.Phase.WAITING
-                && region(snapshot, id, rollout).nodes() == 0;
+                && regionSnapshot(snapshot, id, rollout).nodes() == 0;
     }
 
-    /** A region that has gone back holds nobody up: what that means for the others has been decided when it failed. */
+    /** A rolled-back region does not block later waves, because the failure policy was applied when it failed. */
     private static boolean hasBaked(DeploymentSnapshot snapshot, RegionId id, Rollout rollout) {
-        if (rollout.phase() == Rollout.Phase.RETURNING || rollout.phase() == Rollout.Phase.RETURNED) {
+        if (rollout.phase() == Rollout.Phase.ROLLING_BACK || rollout.phase() == Rollout.Phase.ROLLED_BACK) {
             return true;
         }
-        RegionSnapshot region = region(snapshot, id, rollout);
-        return rollout.hasArrived()
-                && region.ready(region.release()) >= region.nodes()
+        RegionRolloutSnapshot region = regionSnapshot(snapshot, id, rollout);
+        return rollout.hasAllTraffic()
+                && region.countReady(region.release()) >= region.nodes()
                 && !snapshot.now().isBefore(rollout.since().plus(region.plan().bakeTime()));
     }
 
-    /** As planned, with the regions that the plan doesn't list in a last one. */
+    /** Returns the planned waves, followed by one wave with all regions that the plan does not list. */
     static List<List<RegionId>> waves(Deployment deployment) {
         Collection<RegionId> all = new TreeMap<>(deployment.regions()).keySet();
         List<List<RegionId>> planned = deployment.plan().waves().stream()
@@ -149,21 +163,24 @@ public final class DeploymentDecider {
         return after.entrySet().stream()
                 .filter(region ->
                         rollout(before.regions(), region.getKey()).failure().isEmpty())
-                .flatMap(region -> region.getValue().failure().stream().map(why -> region.getKey() + " failed: " + why))
+                .flatMap(region -> region.getValue().failure().stream()
+                        .map(reason -> "rollout in region " + region.getKey() + " failed: " + reason))
                 .findFirst();
     }
 
-    private static Deployment outcome(DeploymentSnapshot snapshot, Deployment deployment, Optional<String> failure) {
+    private static Deployment resolveState(
+            DeploymentSnapshot snapshot, Deployment deployment, Optional<String> failure) {
         if (deployment.state().isFinal()) {
             return deployment;
         }
         Instant now = snapshot.now();
-        Deployment next = failure.map(why -> afterFailure(deployment, why, now)).orElse(deployment);
+        Deployment next = failure.map(reason -> applyFailurePolicy(deployment, reason, now))
+                .orElse(deployment);
         List<Rollout> rollouts = next.regions().entrySet().stream()
                 .filter(region -> !isIdle(snapshot, region.getKey(), region.getValue()))
                 .map(Map.Entry::getValue)
                 .toList();
-        // Where no region has run it, nothing is known of the release.
+        // A release that no region has run is untested, so the deployment cannot finish.
         if (rollouts.isEmpty() || !rollouts.stream().allMatch(Rollout::hasEnded)) {
             return next;
         }
@@ -171,29 +188,32 @@ public final class DeploymentDecider {
         Map<RegionId, Rollout> all = new HashMap<>(next.regions());
         all.replaceAll((_, rollout) -> rollout.hasEnded()
                 ? rollout
-                : rollout.enters(succeeded ? Rollout.Phase.DONE : Rollout.Phase.RETURNED, now));
+                : rollout.transitionTo(succeeded ? Rollout.Phase.DONE : Rollout.Phase.ROLLED_BACK, now));
         if (succeeded) {
-            return next.with(all).enters(DeploymentState.SUCCEEDED, Optional.empty(), now);
+            return next.with(all).transitionTo(DeploymentState.SUCCEEDED, Optional.empty(), now);
         }
         boolean failed = rollouts.stream().anyMatch(rollout -> rollout.failure().isPresent());
-        return next.with(all).enters(failed ? DeploymentState.FAILED : DeploymentState.ABORTED, next.outcome(), now);
+        return next.with(all)
+                .transitionTo(failed ? DeploymentState.FAILED : DeploymentState.ABORTED, next.outcome(), now);
     }
 
-    private static Deployment afterFailure(Deployment deployment, String why, Instant now) {
-        RolloutPlan.OnFailure policy = deployment.state() == DeploymentState.RETURNING
+    private static Deployment applyFailurePolicy(Deployment deployment, String reason, Instant now) {
+        RolloutPlan.OnFailure policy = deployment.state() == DeploymentState.ROLLING_BACK
                 ? RolloutPlan.OnFailure.CONTINUE
                 : deployment.plan().onFailure();
         return switch (policy) {
-            case CONTINUE -> deployment.enters(deployment.state(), Optional.of(why), now);
-            case HALT -> deployment.enters(DeploymentState.HALTED, Optional.of(why), now);
-            case ROLLBACK_ALL -> returning(deployment, why, now);
+            case CONTINUE -> deployment.transitionTo(deployment.state(), Optional.of(reason), now);
+            case HALT -> deployment.transitionTo(DeploymentState.HALTED, Optional.of(reason), now);
+            case ROLLBACK_ALL -> rollBack(deployment, reason, now);
         };
     }
 
-    /** Every region on its way back to what it ran before. */
-    static Deployment returning(Deployment deployment, String why, Instant now) {
-        Map<RegionId, Rollout> back = new HashMap<>();
-        deployment.regions().forEach((region, rollout) -> back.put(region, rollout.returns(Optional.empty(), now)));
-        return deployment.with(back).enters(DeploymentState.RETURNING, Optional.of(why), now);
+    /** Starts rolling every region back to its previous release. */
+    static Deployment rollBack(Deployment deployment, String reason, Instant now) {
+        Map<RegionId, Rollout> rolledBack = new HashMap<>();
+        deployment
+                .regions()
+                .forEach((region, rollout) -> rolledBack.put(region, rollout.rollBack(Optional.empty(), now)));
+        return deployment.with(rolledBack).transitionTo(DeploymentState.ROLLING_BACK, Optional.of(reason), now);
     }
 }

@@ -7,23 +7,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every fact that a deployment goes by.
+ * All inputs to a deployment decision.
  *
- * @param now by the store's clock
- * @param regions those that it goes to
+ * @param now the current time on the store clock
+ * @param regions the target regions
  */
-public record DeploymentSnapshot(Instant now, Deployment deployment, Map<RegionId, InRegion> regions) {
+public record DeploymentSnapshot(Instant now, Deployment deployment, Map<RegionId, RegionState> regions) {
 
     /**
-     * @param nodes how many instances shall serve there
-     * @param replicas all that are wanted to run there
-     * @param answered by release, since the present step began
+     * The state of one target region.
+     *
+     * @param nodes the desired number of serving instances
+     * @param replicas all instances that are meant to be running
+     * @param releaseStats request statistics by release since the current step started
      */
-    public record InRegion(int nodes, List<Replica> replicas, Map<Long, Answered> answered) {
+    public record RegionState(int nodes, List<Replica> replicas, Map<Long, ReleaseStats> releaseStats) {
 
-        public InRegion {
+        public RegionState {
             replicas = List.copyOf(replicas);
-            answered = Map.copyOf(answered);
+            releaseStats = Map.copyOf(releaseStats);
         }
     }
 

@@ -4,21 +4,21 @@ import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 
 /**
- * An instance that is wanted to run, as it stands.
+ * The current state of an instance that is meant to be running.
  *
  * @param release the number of its deployment
- * @param condition what is known of it
- * @param since when it was made
+ * @param condition its observed condition
+ * @param since when it was created
  */
 public record Replica(NodeId node, long release, Condition condition, Instant since) {
 
-    /** What is known of an instance. */
+    /** The observed condition of an instance. */
     public enum Condition {
-        /** It takes traffic, or would if it had a share. */
+        /** Receives traffic, or would if it had a weight. */
         READY,
-        /** It starts, or is unhealthy now. */
+        /** Starting or currently unhealthy. */
         UNREADY,
-        /** It won't come back by itself soon: another one is needed in its place. */
+        /** Not expected to recover soon, and must be replaced. */
         LOST
     }
 

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Decides which instances of a region to make and to remove next, so that enough of them serve all the time. */
+/** Decides which instances to create and remove next in a region, so that enough of them are always ready. */
 final class ReplicaDecider {
 
-    /** Those that serve nobody go first, and of the others the youngest. */
-    private static final Comparator<Replica> FIRST_TO_GO = Comparator.comparing(Replica::condition)
+    /** Instances that are not serving are removed first, then the newest. */
+    private static final Comparator<Replica> REMOVAL_ORDER = Comparator.comparing(Replica::condition)
             .reversed()
             .thenComparing(Comparator.comparing(Replica::since).reversed())
             .thenComparing(Replica::node);
@@ -19,49 +19,51 @@ final class ReplicaDecider {
     private ReplicaDecider() {}
 
     /**
-     * @param make how many new instances of each release
-     * @param remove instances that get no new requests from now on, and end
+     * The changes to apply.
+     *
+     * @param create the number of instances to create, by release
+     * @param remove instances to drain and stop
      */
-    record Changes(Map<Long, Integer> make, List<NodeId> remove) {
+    record Changes(Map<Long, Integer> create, List<NodeId> remove) {
 
         Changes {
-            make = Map.copyOf(make);
+            create = Map.copyOf(create);
             remove = List.copyOf(remove);
         }
     }
 
-    static Changes decide(Wanted wanted, List<Replica> replicas) {
-        return new Changes(missing(wanted, replicas), surplus(wanted, replicas));
+    static Changes decide(DesiredReplicas desired, List<Replica> replicas) {
+        return new Changes(missing(desired, replicas), surplus(desired, replicas));
     }
 
-    private static Map<Long, Integer> missing(Wanted wanted, List<Replica> replicas) {
+    private static Map<Long, Integer> missing(DesiredReplicas desired, List<Replica> replicas) {
         List<Replica> alive =
                 replicas.stream().filter(replica -> !replica.isLost()).toList();
-        int room = wanted.most() - alive.size();
+        int headroom = desired.maxTotal() - alive.size();
         Map<Long, Integer> missing = new TreeMap<>();
-        for (Map.Entry<Long, Integer> release : new TreeMap<>(wanted.counts()).entrySet()) {
-            int more = Math.min(room, release.getValue() - count(alive, release.getKey()));
+        for (Map.Entry<Long, Integer> release : new TreeMap<>(desired.counts()).entrySet()) {
+            int more = Math.min(headroom, release.getValue() - count(alive, release.getKey()));
             if (more > 0) {
                 missing.put(release.getKey(), more);
-                room -= more;
+                headroom -= more;
             }
         }
         return missing;
     }
 
-    private static List<NodeId> surplus(Wanted wanted, List<Replica> replicas) {
-        Map<Long, Integer> left = new TreeMap<>();
-        replicas.forEach(replica -> left.merge(replica.release(), 1, Integer::sum));
+    private static List<NodeId> surplus(DesiredReplicas desired, List<Replica> replicas) {
+        Map<Long, Integer> remaining = new TreeMap<>();
+        replicas.forEach(replica -> remaining.merge(replica.release(), 1, Integer::sum));
         long ready = replicas.stream().filter(Replica::isReady).count();
         List<NodeId> surplus = new ArrayList<>();
-        for (Replica replica : replicas.stream().sorted(FIRST_TO_GO).toList()) {
-            int ofRelease = left.getOrDefault(replica.release(), 0);
-            boolean spared = replica.isReady() && ready <= wanted.leastReady();
-            if (ofRelease <= wanted.of(replica.release()) || spared) {
+        for (Replica replica : replicas.stream().sorted(REMOVAL_ORDER).toList()) {
+            int ofRelease = remaining.getOrDefault(replica.release(), 0);
+            boolean neededForAvailability = replica.isReady() && ready <= desired.minReady();
+            if (ofRelease <= desired.countFor(replica.release()) || neededForAvailability) {
                 continue;
             }
             surplus.add(replica.node());
-            left.put(replica.release(), ofRelease - 1);
+            remaining.put(replica.release(), ofRelease - 1);
             ready -= replica.isReady() ? 1 : 0;
         }
         return surplus;

@@ -29,148 +29,163 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Decides what becomes of an application's instances and of the nodes that they are: those of new releases are made and get their share of the
- * traffic, and those that go are drained, ended and forgotten.
+ * Decides the lifecycle of the instances of an application and their nodes. Instances of new releases are created and
+ * given their traffic share; obsolete instances are drained, stopped and deleted.
  */
 public final class WorkloadDecider {
 
     private final WorkloadSnapshot snapshot;
     private final Map<NodeId, Node> nodes;
     private final List<Instance> changedInstances = new ArrayList<>();
-    private final List<NodeId> forgotten = new ArrayList<>();
+    private final List<NodeId> deletedInstances = new ArrayList<>();
     private final Map<NodeId, Node> changedNodes = new TreeMap<>();
     private final List<NodeId> removedNodes = new ArrayList<>();
-    private final Map<RegionId, Integer> homeless = new TreeMap<>();
-    private final PodSets pods;
+    private final Map<RegionId, Integer> unschedulable = new TreeMap<>();
+    private final PodSetPlanner pods;
 
     private WorkloadDecider(WorkloadSnapshot snapshot) {
         this.snapshot = snapshot;
-        this.nodes = snapshot.members().stream()
-                .flatMap(members -> members.nodes().stream())
+        this.nodes = snapshot.clusterSnapshot().stream()
+                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
                 .collect(Collectors.toMap(Node::id, Function.identity()));
-        this.pods = new PodSets(snapshot, this::isReady);
+        this.pods = new PodSetPlanner(snapshot, this::isReady);
     }
 
     /**
-     * What is to be stored in one change.
+     * The changes to store in one transaction.
      *
-     * @param deployment as it stands then, if it has changed
-     * @param instances new ones, and those with another state
-     * @param forgotten instances that have ended
-     * @param nodes new ones, and those with another weight or admin state
-     * @param removedNodes of instances that end now
-     * @param pods of releases that Kubernetes runs: new ones, and those with another number
-     * @param endedPods those of which it runs nothing any more
-     * @param homeless how many instances no host has room for, by region
+     * @param deployment the updated deployment, if it has changed
+     * @param instances new instances and those whose state has changed
+     * @param deletedInstances instances that have stopped
+     * @param nodes new nodes and those whose weight or admin state has changed
+     * @param removedNodes the nodes of instances that are being stopped
+     * @param pods new pod sets and those whose replica count has changed
+     * @param deletedPods pod sets that no longer exist in Kubernetes
+     * @param unschedulable the number of instances for which no host has capacity, by region
      */
     public record Decision(
             Optional<Deployment> deployment,
             List<Instance> instances,
-            List<NodeId> forgotten,
+            List<NodeId> deletedInstances,
             List<Node> nodes,
             List<NodeId> removedNodes,
             List<PodSet> pods,
-            List<PodSet> endedPods,
-            Map<RegionId, Integer> homeless) {
+            List<PodSet> deletedPods,
+            Map<RegionId, Integer> unschedulable) {
 
-        /** Whether something is to be stored. */
-        public boolean changes() {
+        /** Returns whether there is anything to store. */
+        public boolean hasChanges() {
             return deployment.isPresent()
                     || !instances.isEmpty()
-                    || !forgotten.isEmpty()
+                    || !deletedInstances.isEmpty()
                     || !nodes.isEmpty()
                     || !removedNodes.isEmpty()
                     || !pods.isEmpty()
-                    || !endedPods.isEmpty();
+                    || !deletedPods.isEmpty();
         }
     }
 
-    /** @param names gives each new instance an id that none has had before */
-    public static Decision decide(WorkloadSnapshot snapshot, Function<Long, NodeId> names) {
-        return new WorkloadDecider(snapshot).decide(names);
+    /**
+     * Computes the next changes.
+     *
+     * @param idGenerator generates a unique ID for each new instance
+     */
+    public static Decision decide(WorkloadSnapshot snapshot, Function<Long, NodeId> idGenerator) {
+        return new WorkloadDecider(snapshot).decide(idGenerator);
     }
 
-    private Decision decide(Function<Long, NodeId> names) {
-        Optional<Deployment> next = snapshot.current().map(current -> deploy(current, names));
-        if (snapshot.current().isEmpty()) {
-            // Nobody wants any of it.
-            snapshot.instances().forEach(instance -> goOn(instance, true));
+    private Decision decide(Function<Long, NodeId> idGenerator) {
+        Optional<Deployment> next = snapshot.deployedApplication()
+                .map(deployedApplication -> advanceDeployment(deployedApplication, idGenerator));
+        if (snapshot.deployedApplication().isEmpty()) {
+            // The application was deleted or has no deployment, so remove everything.
+            snapshot.instances().forEach(instance -> advanceInstance(instance, true));
             pods.removeAll();
         }
-        PodSets.Changes podChanges = pods.changes();
-        podChanges.nodes().forEach(this::administer);
+        PodSetPlanner.Changes podChanges = pods.changes();
+        podChanges.nodes().forEach(this::setAdminState);
         return new Decision(
-                next.filter(deployment ->
-                        !deployment.equals(snapshot.current().orElseThrow().newest())),
+                next.filter(deployment -> !deployment.equals(
+                        snapshot.deployedApplication().orElseThrow().newest())),
                 changedInstances,
-                forgotten,
+                deletedInstances,
                 List.copyOf(changedNodes.values()),
                 removedNodes,
                 podChanges.put(),
                 podChanges.deleted(),
-                homeless);
+                unschedulable);
     }
 
-    private Deployment deploy(WorkloadSnapshot.Current current, Function<Long, NodeId> names) {
-        Map<RegionId, DeploymentSnapshot.InRegion> regions = new HashMap<>();
-        Deployment deployment = withAllRegions(current);
-        deployment.regions().keySet().forEach(region -> regions.put(region, inRegion(current.application(), region)));
+    private Deployment advanceDeployment(
+            WorkloadSnapshot.DeployedApplication deployedApplication, Function<Long, NodeId> idGenerator) {
+        Map<RegionId, DeploymentSnapshot.RegionState> regions = new HashMap<>();
+        Deployment deployment = withAllRegions(deployedApplication);
+        deployment
+                .regions()
+                .keySet()
+                .forEach(region -> regions.put(region, regionState(deployedApplication.application(), region)));
         DeploymentDecider.Decision decision =
                 DeploymentDecider.decide(new DeploymentSnapshot(snapshot.now(), deployment, regions));
-        decision.weights().forEach(this::weigh);
+        decision.weights().forEach(this::setWeight);
         snapshot.instances()
-                .forEach(instance -> goOn(instance, decision.remove().contains(instance.node())));
+                .forEach(instance -> advanceInstance(instance, decision.remove().contains(instance.node())));
         pods.remove(decision.remove());
-        make(decision.make(), current, names);
+        createInstances(decision.create(), deployedApplication, idGenerator);
         return decision.next();
     }
 
-    /** A region that the application got after its last deployment goes straight to what the others run. */
-    private Deployment withAllRegions(WorkloadSnapshot.Current current) {
-        Map<RegionId, Rollout> rollouts = new HashMap<>(current.newest().regions());
-        if (current.newest().state().isFinal()) {
-            current.application()
+    /**
+     * A region that was added after the last deployment immediately receives the release that the other regions run.
+     */
+    private Deployment withAllRegions(WorkloadSnapshot.DeployedApplication deployedApplication) {
+        Map<RegionId, Rollout> rollouts =
+                new HashMap<>(deployedApplication.newest().regions());
+        if (deployedApplication.newest().state().isFinal()) {
+            deployedApplication
+                    .application()
                     .settings()
                     .regions()
                     .keySet()
-                    .forEach(region -> rollouts.computeIfAbsent(region, _ -> likeOthers(current.newest())));
+                    .forEach(region ->
+                            rollouts.computeIfAbsent(region, _ -> rolloutForNewRegion(deployedApplication.newest())));
         }
-        return current.newest().with(rollouts);
+        return deployedApplication.newest().with(rollouts);
     }
 
-    /** Where a release has gone back, what ran before is what is known to work. */
-    private Rollout likeOthers(Deployment over) {
-        Optional<Long> before = over.regions().values().stream()
-                .filter(rollout -> rollout.phase() == Rollout.Phase.RETURNED)
-                .flatMap(rollout -> rollout.before().stream())
+    /** After a rollback, the previous release is the one that is known to work. */
+    private Rollout rolloutForNewRegion(Deployment finished) {
+        Optional<Long> before = finished.regions().values().stream()
+                .filter(rollout -> rollout.phase() == Rollout.Phase.ROLLED_BACK)
+                .flatMap(rollout -> rollout.previousRelease().stream())
                 .max(Comparator.naturalOrder());
         return Rollout.waiting(before, snapshot.now())
-                .enters(
-                        over.state() == DeploymentState.SUCCEEDED ? Rollout.Phase.DONE : Rollout.Phase.RETURNED,
+                .transitionTo(
+                        finished.state() == DeploymentState.SUCCEEDED ? Rollout.Phase.DONE : Rollout.Phase.ROLLED_BACK,
                         snapshot.now());
     }
 
-    private DeploymentSnapshot.InRegion inRegion(Application application, RegionId region) {
+    private DeploymentSnapshot.RegionState regionState(Application application, RegionId region) {
         List<Replica> replicas = new ArrayList<>(pods.replicas(region));
         snapshot.instances().stream()
                 .filter(instance -> instance.region().equals(region) && instance.state() == Instance.State.RUNNING)
                 .map(instance ->
                         new Replica(instance.node(), instance.release(), condition(instance), instance.since()))
                 .forEach(replicas::add);
-        return new DeploymentSnapshot.InRegion(
-                pods.wanted(application, region),
+        return new DeploymentSnapshot.RegionState(
+                pods.desiredReplicas(application, region),
                 replicas,
-                snapshot.seen().answered().getOrDefault(region, Map.of()));
+                snapshot.observed().releaseStats().getOrDefault(region, Map.of()));
     }
 
     private Replica.Condition condition(Instance instance) {
         if (isReady(instance.node())) {
-            // Also when its host doesn't answer here: what observers see of the instance counts.
+            // This applies even if the host agent is unreachable, because the verdict of the observers takes
+            // precedence.
             return Replica.Condition.READY;
         }
         boolean lost = !nodes.containsKey(instance.node())
-                || snapshot.seen().lost().contains(instance.host())
-                || snapshot.seen().ended().contains(instance.node());
+                || snapshot.observed().lostHosts().contains(instance.host())
+                || snapshot.observed().stoppedInstances().contains(instance.node());
         return lost ? Replica.Condition.LOST : Replica.Condition.UNREADY;
     }
 
@@ -179,20 +194,21 @@ public final class WorkloadDecider {
         if (node == null || node.adminState() != AdminState.ENABLED) {
             return false;
         }
-        ClusterState.Members members = snapshot.members().orElseThrow();
-        Optional<NodeHealth> health = members.healthOf(id);
-        return node.phase(members.cluster().settings(), health) == NodePhase.SERVING
+        ClusterState.ClusterSnapshot clusterSnapshot =
+                snapshot.clusterSnapshot().orElseThrow();
+        Optional<NodeHealth> health = clusterSnapshot.healthOf(id);
+        return node.phase(clusterSnapshot.cluster().settings(), health) == NodePhase.SERVING
                 && health.filter(NodeHealth::routable).isPresent();
     }
 
-    private void weigh(NodeId id, int weight) {
+    private void setWeight(NodeId id, int weight) {
         Node node = nodes.get(id);
         if (node != null && node.weight() != weight) {
             changedNodes.put(id, node.withWeight(weight));
         }
     }
 
-    private void goOn(Instance instance, boolean removed) {
+    private void advanceInstance(Instance instance, boolean removed) {
         switch (instance.state()) {
             case RUNNING -> {
                 if (removed) {
@@ -201,82 +217,85 @@ public final class WorkloadDecider {
             }
             case DRAINING -> {
                 if (!snapshot.now().isBefore(instance.since().plus(drainTimeout()))
-                        || snapshot.seen().drained().contains(instance.node())) {
-                    end(instance);
+                        || snapshot.observed().drainedNodes().contains(instance.node())) {
+                    stop(instance);
                 }
             }
             case STOPPING -> {
-                if (snapshot.seen().ended().contains(instance.node())) {
-                    forgotten.add(instance.node());
+                if (snapshot.observed().stoppedInstances().contains(instance.node())) {
+                    deletedInstances.add(instance.node());
                 }
             }
         }
     }
 
     private Duration drainTimeout() {
-        return snapshot.members()
-                .map(members -> members.cluster().settings().drainTimeout())
+        return snapshot.clusterSnapshot()
+                .map(clusterSnapshot -> clusterSnapshot.cluster().settings().drainTimeout())
                 .orElse(Duration.ZERO);
     }
 
     private void drain(Instance instance) {
-        changedInstances.add(instance.enters(Instance.State.DRAINING, snapshot.now()));
-        administer(instance.node(), AdminState.DRAINING);
+        changedInstances.add(instance.transitionTo(Instance.State.DRAINING, snapshot.now()));
+        setAdminState(instance.node(), AdminState.DRAINING);
     }
 
-    private void administer(NodeId id, AdminState state) {
+    private void setAdminState(NodeId id, AdminState state) {
         Node node = nodes.get(id);
         if (node != null && node.adminState() != state) {
             changedNodes.put(id, changedNodes.getOrDefault(id, node).withAdminState(state));
         }
     }
 
-    private void end(Instance instance) {
-        changedInstances.add(instance.enters(Instance.State.STOPPING, snapshot.now()));
+    private void stop(Instance instance) {
+        changedInstances.add(instance.transitionTo(Instance.State.STOPPING, snapshot.now()));
         if (nodes.containsKey(instance.node())) {
             changedNodes.remove(instance.node());
             removedNodes.add(instance.node());
         }
     }
 
-    private void make(
-            Map<RegionId, Map<Long, Integer>> wanted, WorkloadSnapshot.Current current, Function<Long, NodeId> names) {
-        List<Host> answering = snapshot.hosts().stream()
-                .filter(host -> !snapshot.seen().lost().contains(host.id()))
+    private void createInstances(
+            Map<RegionId, Map<Long, Integer>> desired,
+            WorkloadSnapshot.DeployedApplication deployedApplication,
+            Function<Long, NodeId> idGenerator) {
+        List<Host> reachableHosts = snapshot.hosts().stream()
+                .filter(host -> !snapshot.observed().lostHosts().contains(host.id()))
                 .toList();
         List<Instance> all = new ArrayList<>(snapshot.instances());
         all.addAll(snapshot.others());
-        Placement placement = new Placement(answering, all);
-        new TreeMap<>(wanted)
+        InstanceScheduler scheduler = new InstanceScheduler(reachableHosts, all);
+        new TreeMap<>(desired)
                 .forEach((region, counts) -> new TreeMap<>(counts).forEach((release, count) -> {
-                    if (current.runsOnKubernetes(release)) {
-                        pods.make(region, release, count);
+                    if (deployedApplication.runsOnKubernetes(release)) {
+                        pods.add(region, release, count);
                         return;
                     }
                     for (int i = 0; i < count; i++) {
-                        Optional<Placement.Place> place = placement.take(snapshot.cluster(), region);
-                        if (place.isEmpty()) {
-                            homeless.merge(region, 1, Integer::sum);
+                        Optional<InstanceScheduler.Assignment> assignment =
+                                scheduler.assign(snapshot.cluster(), region);
+                        if (assignment.isEmpty()) {
+                            unschedulable.merge(region, 1, Integer::sum);
                         } else {
-                            make(names.apply(release), release, place.get());
+                            createInstances(idGenerator.apply(release), release, assignment.get());
                         }
                     }
                 }));
     }
 
-    private void make(NodeId id, long release, Placement.Place place) {
-        Host host = place.host();
+    private void createInstances(NodeId id, long release, InstanceScheduler.Assignment assignment) {
+        Host host = assignment.host();
         changedInstances.add(new Instance(
                 id,
                 snapshot.cluster(),
                 release,
                 host.region(),
                 host.id(),
-                place.port(),
+                assignment.port(),
                 Instance.State.RUNNING,
                 snapshot.now(),
                 Revision.NONE));
-        // It gets its share of the traffic with the next decision, which knows how many there are.
+        // The next decision assigns the weight, when the instance count is known.
         changedNodes.put(
                 id,
                 new Node(
@@ -284,10 +303,10 @@ public final class WorkloadDecider {
                         snapshot.cluster(),
                         host.region(),
                         host.zone(),
-                        new Endpoint(host.address(), place.port()),
+                        new Endpoint(host.address(), assignment.port()),
                         0,
                         FailoverTraits.DEFAULT,
-                        Map.of(Node.RELEASE, Long.toString(release)),
+                        Map.of(Node.RELEASE_LABEL, Long.toString(release)),
                         AdminState.ENABLED,
                         Optional.empty(),
                         Revision.NONE));

@@ -11,10 +11,10 @@ import dev.holdfast.model.deployment.Release;
 import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.deployment.Scaling;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.StateView;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -26,27 +26,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Every fact about one application that what happens next depends on.
+ * All inputs to a workload decision for one application.
  *
- * @param now by the store's clock
- * @param cluster that it runs on
- * @param members of the cluster; empty when that is gone
- * @param current what is wanted; empty when the application is gone, or was never deployed
- * @param instances of the application
- * @param others instances of other applications
- * @param pods that Kubernetes runs of the application, or shall
- * @param seen what hosts and gateways have told
+ * @param now the current time on the store clock
+ * @param cluster the cluster that the application runs on
+ * @param clusterSnapshot the state of that cluster; empty if it was deleted
+ * @param deployedApplication the desired state; empty if the application was deleted or never deployed
+ * @param instances the instances of the application
+ * @param others the instances of other applications
+ * @param pods the existing and desired pod sets of the application
+ * @param observed the state reported by hosts, gateways and Kubernetes
  */
 public record WorkloadSnapshot(
         Instant now,
         ClusterId cluster,
-        Optional<ClusterState.Members> members,
-        Optional<Current> current,
+        Optional<ClusterState.ClusterSnapshot> clusterSnapshot,
+        Optional<DeployedApplication> deployedApplication,
         List<Host> hosts,
         List<Instance> instances,
         List<Instance> others,
         List<PodSet> pods,
-        Seen seen) {
+        ObservedWorkload observed) {
 
     public WorkloadSnapshot {
         hosts = List.copyOf(hosts);
@@ -56,17 +56,18 @@ public record WorkloadSnapshot(
     }
 
     /**
-     * An application and its newest deployment.
+     * An application and its latest deployment.
      *
-     * @param releases by number: that of the deployment, those that regions ran before it, and those of all that runs
+     * @param releases by number: the release of the deployment, the previous releases of its regions, and all running
+     *     releases
      */
-    public record Current(Application application, Deployment newest, Map<Long, Release> releases) {
+    public record DeployedApplication(Application application, Deployment newest, Map<Long, Release> releases) {
 
-        public Current {
+        public DeployedApplication {
             releases = Map.copyOf(releases);
         }
 
-        static Current of(
+        static DeployedApplication of(
                 StateView view,
                 Application application,
                 Deployment newest,
@@ -74,7 +75,7 @@ public record WorkloadSnapshot(
                 List<PodSet> pods) {
             Map<Long, Release> releases = new HashMap<>(Map.of(newest.number(), newest.release()));
             Stream.of(
-                            newest.regions().values().stream().flatMap(rollout -> rollout.before().stream()),
+                            newest.regions().values().stream().flatMap(rollout -> rollout.previousRelease().stream()),
                             instances.stream().map(Instance::release),
                             pods.stream().map(PodSet::release))
                     .flatMap(Function.identity())
@@ -83,73 +84,77 @@ public record WorkloadSnapshot(
                     .forEach(number -> view.workloads()
                             .deployment(application.cluster(), number)
                             .ifPresent(deployment -> releases.put(number, deployment.release())));
-            return new Current(application, newest, releases);
+            return new DeployedApplication(application, newest, releases);
         }
 
         boolean runsOnKubernetes(long release) {
-            Release its = releases.get(release);
-            return its != null && its.runsOnKubernetes();
+            Release found = releases.get(release);
+            return found != null && found.runsOnKubernetes();
         }
 
-        /** Whether Kubernetes decides how many there are: not while a deployment does. */
-        public boolean leavesScalingTo(PodSet pods) {
+        /**
+         * Returns whether the Kubernetes autoscaler controls the replica count. It does not while a rollout is in
+         * progress.
+         */
+        public boolean isAutoscaledByKubernetes(PodSet pods) {
             Rollout rollout = newest.regions().get(pods.region());
-            ApplicationSettings.InRegion there =
+            ApplicationSettings.RegionSettings regional =
                     application.settings().regions().get(pods.region());
             return rollout != null
                     && rollout.hasEnded()
-                    && rollout.runs(newest.number())
+                    && rollout.servingRelease(newest.number())
                             .filter(runs -> runs == pods.release())
                             .isPresent()
-                    && there != null
-                    && there.scaling().flatMap(Scaling::cpu).isPresent();
+                    && regional != null
+                    && regional.scaling().flatMap(Scaling::cpu).isPresent();
         }
     }
 
     /**
-     * What was heard from outside of the store.
+     * The state observed outside the store.
      *
-     * @param lost hosts that haven't answered for long
-     * @param drained instances to which no gateway leads anybody any more
-     * @param ended instances that have no process any more, and get none, by their host's word
-     * @param answered by release, since the present step of the region began
-     * @param pods by release, as Kubernetes has them; nothing of a region whose Kubernetes doesn't answer
+     * @param lostHosts hosts that have been unreachable for too long
+     * @param drainedNodes instances that no gateway sends requests to anymore
+     * @param stoppedInstances instances that their host reports as permanently stopped
+     * @param releaseStats request statistics by region and release since the current step started
+     * @param pods the Kubernetes state by region and release; omits regions whose API is unreachable
      */
-    public record Seen(
-            Set<HostId> lost,
-            Set<NodeId> drained,
-            Set<NodeId> ended,
-            Map<RegionId, Map<Long, Answered>> answered,
-            Map<RegionId, Map<Long, PodsSeen>> pods) {
+    public record ObservedWorkload(
+            Set<HostId> lostHosts,
+            Set<NodeId> drainedNodes,
+            Set<NodeId> stoppedInstances,
+            Map<RegionId, Map<Long, ReleaseStats>> releaseStats,
+            Map<RegionId, Map<Long, ObservedPods>> pods) {
 
-        public static final Seen NOTHING = new Seen(Set.of(), Set.of(), Set.of(), Map.of(), Map.of());
+        public static final ObservedWorkload EMPTY =
+                new ObservedWorkload(Set.of(), Set.of(), Set.of(), Map.of(), Map.of());
 
-        public Seen {
-            lost = Set.copyOf(lost);
-            drained = Set.copyOf(drained);
-            ended = Set.copyOf(ended);
-            answered = Map.copyOf(answered);
+        public ObservedWorkload {
+            lostHosts = Set.copyOf(lostHosts);
+            drainedNodes = Set.copyOf(drainedNodes);
+            stoppedInstances = Set.copyOf(stoppedInstances);
+            releaseStats = Map.copyOf(releaseStats);
             pods = Map.copyOf(pods);
         }
     }
 
-    /** The application as {@code view} has it. */
-    public static WorkloadSnapshot of(StateView view, ClusterId cluster, Seen seen) {
-        WorkloadSnapshot unheard = of(
+    /** Reads the snapshot of an application from {@code view}. */
+    public static WorkloadSnapshot of(StateView view, ClusterId cluster, ObservedWorkload observed) {
+        WorkloadSnapshot base = of(
                 view,
                 cluster,
                 view.workloads().hosts(),
                 view.workloads().instances(),
                 view.workloads().podSets());
-        return unheard.at(unheard.now(), seen);
+        return base.withObservation(base.now(), observed);
     }
 
     /**
-     * The same when nothing was heard yet.
+     * Reads a snapshot without observations. The lists are read once and shared between applications.
      *
-     * @param hosts all that {@code view} has, read once for many applications
-     * @param instances likewise
-     * @param podSets likewise
+     * @param hosts all hosts in {@code view}
+     * @param instances all instances in {@code view}
+     * @param podSets all pod sets in {@code view}
      */
     public static WorkloadSnapshot of(
             StateView view, ClusterId cluster, List<Host> hosts, List<Instance> instances, List<PodSet> podSets) {
@@ -166,10 +171,10 @@ public record WorkloadSnapshot(
                 view.workloads()
                         .application(cluster)
                         .flatMap(application -> view.workloads()
-                                .newestDeployment(cluster)
-                                .map(newest -> Current.of(
+                                .latestDeployment(cluster)
+                                .map(newest -> DeployedApplication.of(
                                         view,
-                                        application.at(view.workloads().scalesOf(cluster)),
+                                        application.withScales(view.workloads().scalesOf(cluster)),
                                         newest,
                                         own.getOrDefault(true, List.of()),
                                         pods))),
@@ -177,11 +182,12 @@ public record WorkloadSnapshot(
                 own.getOrDefault(true, List.of()),
                 own.getOrDefault(false, List.of()),
                 pods,
-                Seen.NOTHING);
+                ObservedWorkload.EMPTY);
     }
 
-    /** The same some time later, when more has been heard. */
-    public WorkloadSnapshot at(Instant later, Seen heard) {
-        return new WorkloadSnapshot(later, cluster, members, current, hosts, instances, others, pods, heard);
+    /** Returns a copy with a later time and newer observations. */
+    public WorkloadSnapshot withObservation(Instant later, ObservedWorkload observed) {
+        return new WorkloadSnapshot(
+                later, cluster, clusterSnapshot, deployedApplication, hosts, instances, others, pods, observed);
     }
 }

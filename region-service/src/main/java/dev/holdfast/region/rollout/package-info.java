@@ -1,4 +1,4 @@
-/** Decides how a release gets to the regions of its application: what runs, what ends, and who has which part of the traffic. Pure. */
+/** Pure decisions about rolling out a release across regions: which instances run or stop, and how traffic is split. */
 @NullMarked
 package dev.holdfast.region.rollout;
 

@@ -6,23 +6,24 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How deployments are carried out.
+ * Settings for deployment execution.
  *
- * @param interval how often hosts and gateways are asked, and deployments go on
- * @param connectTimeout of calls to hosts and gateways
- * @param answerTimeout of the same
- * @param hostLostAfter how long a host may be silent before its instances that aren't healthy either are replaced elsewhere
+ * @param interval how often hosts and gateways are polled and deployments are reconciled
+ * @param connectTimeout connect timeout for calls to hosts and gateways
+ * @param responseTimeout response timeout for calls to hosts and gateways
+ * @param hostLostAfter how long a host can be unreachable before its unhealthy instances are replaced elsewhere
  */
 @ConfigurationProperties("holdfast.region.deployments")
 public record DeploymentSettings(
         @DefaultValue("1s") Duration interval,
         @DefaultValue("500ms") Duration connectTimeout,
-        @DefaultValue("2s") Duration answerTimeout,
+        @DefaultValue("2s") Duration responseTimeout,
         @DefaultValue("30s") Duration hostLostAfter) {
 
     public DeploymentSettings {
-        if (!Stream.of(interval, connectTimeout, answerTimeout, hostLostAfter).allMatch(Duration::isPositive)) {
-            throw new IllegalArgumentException("every duration of holdfast.region.deployments must be longer than 0");
+        if (!Stream.of(interval, connectTimeout, responseTimeout, hostLostAfter).allMatch(Duration::isPositive)) {
+            throw new IllegalArgumentException("holdfast.region.deployments.interval, connect-timeout, "
+                    + "response-timeout and host-lost-after must be positive");
         }
     }
 }

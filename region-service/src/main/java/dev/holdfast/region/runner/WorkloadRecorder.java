@@ -6,8 +6,8 @@ import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.region.rollout.WorkloadDecider;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
 import java.util.ArrayList;
@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Stores one decision about an application, and journals it in words. */
+/** Persists one workload decision and records a journal event that describes it. */
 final class WorkloadRecorder {
 
-    private static final String SERVICE = "region-service";
+    private static final String ACTOR = "region-service";
 
     private final WorkloadSnapshot snapshot;
     private final WorkloadDecider.Decision decision;
@@ -30,88 +30,92 @@ final class WorkloadRecorder {
         this.decision = decision;
     }
 
-    /** Returns what was journaled. */
+    /** Stores the decision and returns the message of the event. */
     String record(StateChange change) {
-        JournalEntry entry = JournalEntry.of(type(), SERVICE, text()).with(evidence());
-        change.record(snapshot.members().isPresent() ? entry.about(snapshot.cluster()) : entry);
-        decision.forgotten().forEach(change.workloads()::deleteInstance);
+        JournalEntry entry = JournalEntry.of(eventType(), ACTOR, eventMessage()).with(eventDetails());
+        change.record(snapshot.clusterSnapshot().isPresent() ? entry.about(snapshot.cluster()) : entry);
+        decision.deletedInstances().forEach(change.workloads()::deleteInstance);
         change.deleteNodes(decision.removedNodes());
         change.putNodes(decision.nodes());
         decision.instances().forEach(change.workloads()::put);
-        decision.endedPods().forEach(change.workloads()::delete);
+        decision.deletedPods().forEach(change.workloads()::delete);
         decision.pods().forEach(change.workloads()::put);
         decision.deployment().ifPresent(change.workloads()::put);
         return entry.message();
     }
 
-    private EventType type() {
+    private EventType eventType() {
         return decision.deployment()
-                .map(next -> next.state() == before().map(Deployment::state).orElse(next.state())
+                .map(next -> next.state()
+                                == previousDeployment().map(Deployment::state).orElse(next.state())
                         ? EventType.DEPLOYMENT_CHANGED
-                        : type(next.state()))
+                        : eventType(next.state()))
                 .orElse(EventType.INSTANCES_CHANGED);
     }
 
-    private static EventType type(DeploymentState entered) {
+    private static EventType eventType(DeploymentState entered) {
         return switch (entered) {
             case SUCCEEDED -> EventType.DEPLOYMENT_SUCCEEDED;
             case FAILED -> EventType.DEPLOYMENT_FAILED;
             case ABORTED -> EventType.DEPLOYMENT_ABORTED;
-            case RUNNING, PAUSED, HALTED, RETURNING -> EventType.DEPLOYMENT_CHANGED;
+            case RUNNING, PAUSED, HALTED, ROLLING_BACK -> EventType.DEPLOYMENT_CHANGED;
         };
     }
 
-    private Optional<Deployment> before() {
-        return snapshot.current().map(WorkloadSnapshot.Current::newest);
+    private Optional<Deployment> previousDeployment() {
+        return snapshot.deployedApplication().map(WorkloadSnapshot.DeployedApplication::newest);
     }
 
-    private String text() {
+    private String eventMessage() {
         List<String> parts = new ArrayList<>();
         decision.deployment().ifPresent(next -> {
-            Deployment former = before().orElse(next);
-            if (next.state() != former.state()) {
-                parts.add("it is " + next.state()
-                        + next.outcome().map(why -> " (" + why + ")").orElse(""));
+            Deployment previous = previousDeployment().orElse(next);
+            if (next.state() != previous.state()) {
+                parts.add("state changed to " + next.state()
+                        + next.outcome().map(reason -> " (" + reason + ")").orElse(""));
             }
             new TreeMap<>(next.regions()).forEach((region, rollout) -> {
-                if (!rollout.equals(former.regions().get(region))) {
-                    parts.add(region + " " + told(rollout));
+                if (!rollout.equals(previous.regions().get(region))) {
+                    parts.add(region + " " + describe(rollout));
                 }
             });
         });
-        count(Instance.State.RUNNING, "begin", parts);
-        count(Instance.State.DRAINING, "finish their requests", parts);
-        count(Instance.State.STOPPING, "end", parts);
-        if (!decision.forgotten().isEmpty()) {
-            parts.add(decision.forgotten().size() + " instances have ended");
+        describeInstances(Instance.State.RUNNING, "are starting", parts);
+        describeInstances(Instance.State.DRAINING, "are draining", parts);
+        describeInstances(Instance.State.STOPPING, "are stopping", parts);
+        if (!decision.deletedInstances().isEmpty()) {
+            parts.add(decision.deletedInstances().size() + " instances have stopped");
         }
         decision.pods()
                 .forEach(pods -> parts.add(
-                        "Kubernetes in " + pods.region() + " is to run " + pods.replicas() + " of " + pods.name()));
-        decision.endedPods().forEach(pods -> parts.add(pods.name() + " has ended in " + pods.region()));
+                        "set " + pods.name() + " to " + pods.replicas() + " pods in region " + pods.region()));
+        decision.deletedPods()
+                .forEach(pods -> parts.add("removed the pods of " + pods.name() + " from region " + pods.region()));
         if (parts.isEmpty()) {
-            parts.add("traffic is shared otherwise");
+            parts.add("updated traffic weights");
         }
-        String subject = before().map(deployment -> deployment.id().toString())
+        String subject = previousDeployment()
+                .map(deployment -> deployment.id().toString())
                 .orElseGet(() -> snapshot.cluster().toString());
         return subject + ": " + String.join(", ", parts);
     }
 
-    private static String told(Rollout rollout) {
+    private static String describe(Rollout rollout) {
         String ready = rollout.ready() + " ready";
         return switch (rollout.phase()) {
-            case WAITING -> "waits";
+            case WAITING -> "is waiting";
             case DEPLOYING ->
-                "is deploying, " + ready + (rollout.share() > 0 ? ", " + rollout.share() + " % of the traffic" : "");
-            case KEEPING -> "has the new release, and keeps the one before";
-            case DONE -> "has the new release";
-            case RETURNING ->
-                "goes back" + rollout.failure().map(why -> ": " + why).orElse("");
-            case RETURNED -> "has gone back";
+                "is deploying, " + ready + (rollout.share() > 0 ? ", " + rollout.share() + "% of the traffic" : "");
+            case AWAITING_SCALE_DOWN -> "runs the new release and retains the previous one until scale-down";
+            case DONE -> "runs the new release";
+            case ROLLING_BACK ->
+                "is rolling back"
+                        + rollout.failure().map(reason -> ": " + reason).orElse("");
+            case ROLLED_BACK -> "has rolled back";
         };
     }
 
-    private void count(Instance.State state, String verb, List<String> parts) {
+    private void describeInstances(Instance.State state, String verb, List<String> parts) {
         long count = decision.instances().stream()
                 .filter(instance -> instance.state() == state)
                 .count();
@@ -120,17 +124,18 @@ final class WorkloadRecorder {
         }
     }
 
-    private Map<String, Object> evidence() {
-        Map<String, Object> evidence = new HashMap<>();
-        before().ifPresent(
-                        deployment -> evidence.put("deployment", deployment.id().value()));
+    private Map<String, Object> eventDetails() {
+        Map<String, Object> details = new HashMap<>();
+        previousDeployment()
+                .ifPresent(
+                        deployment -> details.put("deployment", deployment.id().value()));
         Map<RegionId, Rollout> regions =
                 decision.deployment().map(Deployment::regions).orElse(Map.of());
-        regions.forEach((region, rollout) -> evidence.put("region." + region, rollout.phase() + " " + rollout.step()));
+        regions.forEach((region, rollout) -> details.put("region." + region, rollout.phase() + " " + rollout.step()));
         decision.instances()
-                .forEach(instance -> evidence.put(
+                .forEach(instance -> details.put(
                         "instance." + instance.node(),
                         instance.state() + " on " + instance.host() + ":" + instance.port()));
-        return evidence;
+        return details;
     }
 }

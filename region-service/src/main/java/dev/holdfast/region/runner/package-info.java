@@ -1,4 +1,4 @@
-/** Carries deployments out: stores what was decided, tells hosts what to run, and asks gateways what comes of it. */
+/** Executes deployments: persists decisions, sends commands to hosts, and polls gateways for the results. */
 @NullMarked
 package dev.holdfast.region.runner;
 

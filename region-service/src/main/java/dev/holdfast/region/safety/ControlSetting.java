@@ -5,21 +5,21 @@ import dev.holdfast.model.routing.RoutingControl;
 import java.util.Optional;
 
 /**
- * What a region's routing control is turned to.
+ * The setting of the routing control of a region.
  *
- * @param share percent of its usual traffic that the region gets while it is on
+ * @param share the percentage of its normal traffic that the region receives while it is on
  */
 public record ControlSetting(ControlState state, int share) {
 
-    public static final ControlSetting OFF = new ControlSetting(ControlState.OFF, RoutingControl.WHOLE);
+    public static final ControlSetting OFF = new ControlSetting(ControlState.OFF, RoutingControl.FULL_SHARE);
 
     public static ControlSetting on(int share) {
         return new ControlSetting(ControlState.ON, share);
     }
 
-    /** Of a control; one that was never turned is on. */
+    /** Returns the setting of a control. A control that was never changed is on. */
     public static ControlSetting of(Optional<RoutingControl> control) {
-        return control.map(its -> its.state() == ControlState.OFF ? OFF : on(its.share()))
-                .orElseGet(() -> on(RoutingControl.WHOLE));
+        return control.map(current -> current.state() == ControlState.OFF ? OFF : on(current.share()))
+                .orElseGet(() -> on(RoutingControl.FULL_SHARE));
     }
 }

@@ -1,36 +1,36 @@
 package dev.holdfast.region.safety;
 
 import dev.holdfast.model.routing.ControlState;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControlId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What each routing control is turned to; one that isn't named is on. */
-record ControlStates(Map<RoutingControlId, ControlState> named) {
+/** The state of each routing control. A control that is not listed is on. */
+record ControlStates(Map<RoutingControlId, ControlState> states) {
 
     ControlStates {
-        named = Map.copyOf(named);
+        states = Map.copyOf(states);
     }
 
-    ControlStates with(Map<RoutingControlId, ControlState> turned) {
-        Map<RoutingControlId, ControlState> after = new HashMap<>(named);
-        after.putAll(turned);
+    ControlStates with(Map<RoutingControlId, ControlState> changes) {
+        Map<RoutingControlId, ControlState> after = new HashMap<>(states);
+        after.putAll(changes);
         return new ControlStates(after);
     }
 
-    /** Whether traffic gets there: the control is on, and so is that of its region. */
-    boolean letsThrough(RoutingControlId control) {
+    /** Returns whether both the control and the control of its region are on. */
+    boolean allowsTraffic(RoutingControlId control) {
         return stateOf(control) == ControlState.ON && stateOf(RoutingControlId.of(control.region())) == ControlState.ON;
     }
 
-    RegionsOff off() {
-        return RegionsOff.ofAll(named.keySet().stream()
+    DisabledRegions regionsOff() {
+        return DisabledRegions.ofAll(states.keySet().stream()
                 .filter(control -> stateOf(control) == ControlState.OFF)
                 .toList());
     }
 
     private ControlState stateOf(RoutingControlId control) {
-        return named.getOrDefault(control, ControlState.ON);
+        return states.getOrDefault(control, ControlState.ON);
     }
 }

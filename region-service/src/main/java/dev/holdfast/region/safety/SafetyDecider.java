@@ -1,15 +1,15 @@
 package dev.holdfast.region.safety;
 
 import dev.holdfast.model.routing.ControlState;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.safety.Objection.BrokenRule;
-import dev.holdfast.region.safety.Objection.ClustersLeftWithoutNodes;
+import dev.holdfast.region.safety.SafetyViolation.ClustersLeftWithoutNodes;
+import dev.holdfast.region.safety.SafetyViolation.RuleViolation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,116 +20,122 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Decides what speaks against a change of routing controls. */
+/** Evaluates routing control changes against the safety rules. */
 public final class SafetyDecider {
 
     private SafetyDecider() {}
 
     /**
-     * Everything that speaks against turning these controls together.
+     * Returns all violations that applying these changes together would cause.
      *
-     * @param turned controls that aren't in that state yet, and the state wanted
+     * @param changes the desired state of each control that changes
      */
-    public static List<Objection> objections(ControlSnapshot snapshot, Map<RoutingControlId, ControlState> turned) {
-        Change change = new Change(snapshot, new TreeMap<>(turned));
-        List<Objection> objections = new ArrayList<>();
+    public static List<SafetyViolation> findViolations(
+            RoutingControlSnapshot snapshot, Map<RoutingControlId, ControlState> changes) {
+        Change change = new Change(snapshot, new TreeMap<>(changes));
+        List<SafetyViolation> violations = new ArrayList<>();
         Stream.concat(Stream.of(SafetyRule.oneRegion(snapshot.regions())), snapshot.rules().stream())
                 .forEach(rule -> change.firstCoveredBy(rule)
-                        .ifPresent(control -> change.brokenBy(rule)
-                                .ifPresent(reason -> objections.add(new BrokenRule(control, rule, reason)))));
-        change.firstOff().ifPresent(control -> {
-            List<ClusterId> clusters = change.leftWithoutNodes();
+                        .ifPresent(control -> change.violationOf(rule)
+                                .ifPresent(reason -> violations.add(new RuleViolation(control, rule, reason)))));
+        change.firstTurnedOff().ifPresent(control -> {
+            List<ClusterId> clusters = change.clustersLeftWithoutNodes();
             if (!clusters.isEmpty()) {
-                objections.add(new ClustersLeftWithoutNodes(control, clusters));
+                violations.add(new ClustersLeftWithoutNodes(control, clusters));
             }
         });
-        return objections;
+        return violations;
     }
 
-    /** Whether no region would be on, and some off, if {@code region} were no longer declared. */
-    public static boolean isLastOn(RegionId region, ControlSnapshot snapshot) {
+    /** Returns whether deleting {@code region} would leave only regions that are off. */
+    public static boolean isLastRegionOn(RegionId region, RoutingControlSnapshot snapshot) {
         ControlStates states = snapshot.states();
         List<RegionId> others = snapshot.regions().stream()
                 .filter(other -> !other.equals(region))
                 .toList();
-        return !others.isEmpty() && others.stream().noneMatch(other -> states.letsThrough(RoutingControlId.of(other)));
+        return !others.isEmpty()
+                && others.stream().noneMatch(other -> states.allowsTraffic(RoutingControlId.of(other)));
     }
 
-    /** @param turned in order, so that the same change is always refused in the same words */
+    /**
+     * A requested change with the states before and after it.
+     *
+     * @param changes sorted, so that the same change always produces the same error message
+     */
     private record Change(
-            ControlSnapshot snapshot,
-            SortedMap<RoutingControlId, ControlState> turned,
+            RoutingControlSnapshot snapshot,
+            SortedMap<RoutingControlId, ControlState> changes,
             ControlStates before,
             ControlStates after) {
 
-        Change(ControlSnapshot snapshot, SortedMap<RoutingControlId, ControlState> turned) {
-            this(snapshot, turned, snapshot.states(), snapshot.states().with(turned));
+        Change(RoutingControlSnapshot snapshot, SortedMap<RoutingControlId, ControlState> changes) {
+            this(snapshot, changes, snapshot.states(), snapshot.states().with(changes));
         }
 
         Optional<RoutingControlId> firstCoveredBy(SafetyRule rule) {
-            return turned.keySet().stream().filter(rule::covers).findFirst();
+            return changes.keySet().stream().filter(rule::covers).findFirst();
         }
 
-        Optional<RoutingControlId> firstOff() {
-            return turned.entrySet().stream()
+        Optional<RoutingControlId> firstTurnedOff() {
+            return changes.entrySet().stream()
                     .filter(control -> control.getValue() == ControlState.OFF)
                     .map(Map.Entry::getKey)
                     .findFirst();
         }
 
-        /** Why the rule, which covers some of them, doesn't allow it; empty when it does. */
-        Optional<String> brokenBy(SafetyRule rule) {
+        /** Returns why the change violates a rule that covers one of its controls, or empty if it does not. */
+        Optional<String> violationOf(SafetyRule rule) {
             if (rule.masterSwitch().filter(ControlState.OFF::equals).isPresent()) {
-                return Optional.of("lets its controls change only while its master switch is on");
+                return Optional.of("allows changes to its controls only while its master switch is on");
             }
-            return waitsUntil(rule)
-                    .map(next -> "wants " + rule.waitPeriod().toSeconds()
-                            + " s between changes of its controls; the next one may follow at " + next)
-                    .or(() -> tooFewOn(rule));
+            return waitPeriodEnd(rule)
+                    .map(next -> "requires " + rule.waitPeriod().toSeconds()
+                            + " s between changes to its controls; the next change is allowed at " + next)
+                    .or(() -> minimumOnViolation(rule));
         }
 
-        private Optional<Instant> waitsUntil(SafetyRule rule) {
-            // More or less traffic for a region that stays on is no change of its state: an evacuation has to be
-            // stopped at any time.
-            boolean staysOn = turned.keySet().stream()
+        private Optional<Instant> waitPeriodEnd(SafetyRule rule) {
+            // Changing the share of a region that stays on is not a state change, because it must always be possible to
+            // abort an evacuation.
+            boolean staysOn = changes.keySet().stream()
                     .filter(rule::covers)
-                    .allMatch(control -> before.letsThrough(control) && after.letsThrough(control));
+                    .allMatch(control -> before.allowsTraffic(control) && after.allowsTraffic(control));
             if (rule.waitPeriod().equals(Duration.ZERO) || staysOn) {
                 return Optional.empty();
             }
             return snapshot.recorded().stream()
                     .filter(control -> rule.covers(control.id()))
-                    .map(RoutingControl::turnedAt)
+                    .map(RoutingControl::toggledAt)
                     .max(Instant::compareTo)
                     .map(last -> last.plus(rule.waitPeriod()))
                     .filter(snapshot.now()::isBefore);
         }
 
-        /** Where too few are on already, turning another one on is a step in the right direction, and allowed. */
-        private Optional<String> tooFewOn(SafetyRule rule) {
-            boolean anyGoesOff = rule.controls().stream()
-                    .anyMatch(control -> before.letsThrough(control) && !after.letsThrough(control));
-            long on = rule.controls().stream().filter(after::letsThrough).count();
+        /** Turning a control on is always allowed, even if too few controls are on afterward. */
+        private Optional<String> minimumOnViolation(SafetyRule rule) {
+            boolean anyTurnsOff = rule.controls().stream()
+                    .anyMatch(control -> before.allowsTraffic(control) && !after.allowsTraffic(control));
+            long on = rule.controls().stream().filter(after::allowsTraffic).count();
             return rule.atLeast()
-                    .filter(least -> anyGoesOff && on < least)
-                    .map(least -> "wants at least " + least + " of its "
-                            + rule.controls().size() + " controls on, and there would be " + on);
+                    .filter(minimum -> anyTurnsOff && on < minimum)
+                    .map(minimum -> "requires at least " + minimum + " of its "
+                            + rule.controls().size() + " controls to be on, but the change would leave " + on);
         }
 
-        /** The clusters that have nodes in service and would have none. */
-        List<ClusterId> leftWithoutNodes() {
-            RegionsOff off = after.off();
+        /** Returns the clusters that would lose their last serving node. */
+        List<ClusterId> clustersLeftWithoutNodes() {
+            DisabledRegions regions = after.regionsOff();
             return snapshot.clusters().stream()
-                    .filter(members -> isServed(members)
-                            && !isServed(members.withOff(
-                                    off.forCluster(members.cluster().id()))))
-                    .map(members -> members.cluster().id())
+                    .filter(clusterSnapshot -> hasServingNode(clusterSnapshot)
+                            && !hasServingNode(clusterSnapshot.withDisabledRegions(
+                                    regions.forCluster(clusterSnapshot.cluster().id()))))
+                    .map(clusterSnapshot -> clusterSnapshot.cluster().id())
                     .sorted()
                     .toList();
         }
 
-        private static boolean isServed(ClusterState.Members members) {
-            return members.nodes().stream().anyMatch(members::takesTraffic);
+        private static boolean hasServingNode(ClusterState.ClusterSnapshot clusterSnapshot) {
+            return clusterSnapshot.nodes().stream().anyMatch(clusterSnapshot::takesTraffic);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Which changes of routing controls are safe, decided without doing anything. */
+/** Pure decisions about which routing control changes are safe. */
 @NullMarked
 package dev.holdfast.region.safety;
 

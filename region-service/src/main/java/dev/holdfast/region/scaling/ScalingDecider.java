@@ -11,108 +11,122 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how many instances a region needs, as the Horizontal Pod Autoscaler of Kubernetes does: in proportion to how far each is from its
- * target. More are made at once, fewer only when that has been enough for a while. Remembers what would have been enough, for one
- * application in one region. Used by one thread.
+ * Computes the instance count for one application in one region, like the Kubernetes Horizontal Pod Autoscaler: in
+ * proportion to the ratio of each metric to its target. Scales up immediately, and scales down only after the
+ * stabilization window, for which it retains recent recommendations. Not thread-safe.
  */
 public final class ScalingDecider {
 
-    /** Part of the target by which the load may differ from it, and nothing is changed. */
+    /** Relative deviation from the target within which no scaling occurs. */
     public static final double TOLERANCE = 0.1;
 
-    /** Until new instances show in what is measured; the number stays meanwhile. */
-    public static final Duration REST = Duration.ofSeconds(15);
+    /** Time for new instances to affect the metrics. The count does not change during this period. */
+    public static final Duration COOLDOWN = Duration.ofSeconds(15);
 
-    /** After which an instance that isn't ready is broken rather than new, and the others may need help. */
-    private static final Duration START = Duration.ofMinutes(2);
+    /** An instance that is still not ready after this time is considered broken, and no longer delays scaling up. */
+    private static final Duration INSTANCE_START_TIMEOUT = Duration.ofMinutes(2);
 
-    /** More than twice as many are made only up to this. */
-    private static final int FEW = 4;
+    /** One step can double the count or add this many instances, whichever is greater. */
+    private static final int MIN_SCALE_UP_LIMIT = 4;
 
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private final Deque<Need> needs = new ArrayDeque<>();
-    private @Nullable Instant watchedSince;
+    private final Deque<Recommendation> recommendations = new ArrayDeque<>();
+    private @Nullable Instant observedSince;
 
-    private record Need(Instant at, int nodes) {}
+    private record Recommendation(Instant at, int nodes) {}
 
-    /** @param reason in words for people; empty when the number stays */
+    /**
+     * The result of one evaluation.
+     *
+     * @param reason a human-readable explanation; empty if the count is unchanged
+     */
     public record Decision(int nodes, Optional<String> reason) {}
 
-    public Decision decide(Scaling scaling, ScalingSituation situation) {
-        Instant now = situation.now();
-        if (!situation.receives()) {
-            // What little comes now says nothing about what will be enough for all of it.
-            needs.clear();
-            watchedSince = null;
+    public Decision decide(Scaling scaling, ScalingInputs inputs) {
+        Instant now = inputs.now();
+        if (!inputs.receivesFullTraffic()) {
+            // Reduced traffic does not indicate how many instances the full traffic will need.
+            recommendations.clear();
+            observedSince = null;
         }
-        Instant begun = watchedSince == null ? now : watchedSince;
-        watchedSince = begun;
-        int nodes = situation.nodes();
-        if (nodes != scaling.bounded(nodes)) {
+        Instant observationStart = observedSince == null ? now : observedSince;
+        observedSince = observationStart;
+        int nodes = inputs.nodes();
+        if (nodes != scaling.clamp(nodes)) {
             return new Decision(
-                    scaling.bounded(nodes),
-                    Optional.of("%d to %d are declared".formatted(scaling.min(), scaling.max())));
+                    scaling.clamp(nodes),
+                    Optional.of("the configured range is %d to %d instances".formatted(scaling.min(), scaling.max())));
         }
-        Target worst = targets(scaling, situation)
+        Target worst = targets(scaling, inputs)
                 .max(Comparator.comparingDouble(Target::ratio))
                 .orElse(Target.NONE);
-        int wanted = scaling.bounded(worst.isMet() ? nodes : (int) Math.ceil(nodes * worst.ratio()));
-        boolean mayNeedMore = scaling.nodeRate().isPresent() && !situation.isWhole();
-        int need = mayNeedMore ? Math.max(wanted, nodes) : wanted;
+        int desired = scaling.clamp(worst.isMet() ? nodes : (int) Math.ceil(nodes * worst.ratio()));
+        boolean mayNeedMore = scaling.nodeRate().isPresent() && !inputs.isRateComplete();
+        int recommended = mayNeedMore ? Math.max(desired, nodes) : desired;
         Instant oldest = now.minus(scaling.stabilizationWindow());
-        needs.removeIf(earlier -> earlier.at().isBefore(oldest));
-        needs.addLast(new Need(now, need));
-        boolean lacksSome = situation.ready() < nodes;
-        boolean rests = now.isBefore(situation.since().plus(lacksSome ? START : REST));
-        if (need > nodes && !rests) {
-            return new Decision(Math.min(need, Math.max(2 * nodes, nodes + FEW)), Optional.of(worst.told()));
+        recommendations.removeIf(earlier -> earlier.at().isBefore(oldest));
+        recommendations.addLast(new Recommendation(now, recommended));
+        boolean hasUnreadyInstances = inputs.ready() < nodes;
+        boolean inCooldown = now.isBefore(inputs.since().plus(hasUnreadyInstances ? INSTANCE_START_TIMEOUT : COOLDOWN));
+        if (recommended > nodes && !inCooldown) {
+            return new Decision(
+                    Math.min(recommended, Math.max(2 * nodes, nodes + MIN_SCALE_UP_LIMIT)),
+                    Optional.of(worst.description()));
         }
-        int enough = needs.stream().mapToInt(Need::nodes).max().orElse(nodes);
-        boolean watchedLongEnough = !begun.isAfter(oldest);
-        boolean isFewer = enough < nodes && watchedLongEnough && situation.receives() && !rests && !lacksSome;
-        return isFewer ? new Decision(enough, Optional.of(worst.told())) : new Decision(nodes, Optional.empty());
+        int stabilized =
+                recommendations.stream().mapToInt(Recommendation::nodes).max().orElse(nodes);
+        boolean windowElapsed = !observationStart.isAfter(oldest);
+        boolean shouldScaleDown = stabilized < nodes
+                && windowElapsed
+                && inputs.receivesFullTraffic()
+                && !inCooldown
+                && !hasUnreadyInstances;
+        return shouldScaleDown
+                ? new Decision(stabilized, Optional.of(worst.description()))
+                : new Decision(nodes, Optional.empty());
     }
 
     /**
-     * One of the declared targets.
+     * The evaluation of one scaling target.
      *
-     * @param ratio of what is to what is wanted
-     * @param told both, in words for people
+     * @param ratio the observed value divided by the target value
+     * @param description both values in human-readable form
      */
-    private record Target(double ratio, String told) {
+    private record Target(double ratio, String description) {
 
-        static final Target NONE = new Target(1, "nothing is known of the load");
+        static final Target NONE = new Target(1, "no load metrics are available");
 
         boolean isMet() {
             return Math.abs(ratio - 1) <= TOLERANCE;
         }
     }
 
-    private static Stream<Target> targets(Scaling scaling, ScalingSituation situation) {
+    private static Stream<Target> targets(Scaling scaling, ScalingInputs inputs) {
         Optional<Target> rate =
-                scaling.nodeRate().map(wanted -> rate(situation.rate() / Math.max(1, situation.nodes()), wanted));
+                scaling.nodeRate().map(desired -> rateTarget(inputs.rate() / Math.max(1, inputs.nodes()), desired));
         Optional<Target> latency = scaling.latency()
-                .filter(_ -> situation.latency().isPositive())
-                .map(wanted -> latency(situation.latency().toNanos() * situation.growth(), wanted));
+                .filter(_ -> inputs.latency().isPositive())
+                .map(desired -> latencyTarget(inputs.latency().toNanos() * inputs.growthFactor(), desired));
         Optional<Target> cpu = scaling.cpu()
-                .filter(_ -> situation.cpu().isPresent())
-                .map(wanted -> cpu(situation.cpu().getAsDouble() * situation.growth(), wanted));
+                .filter(_ -> inputs.cpu().isPresent())
+                .map(desired -> cpuTarget(inputs.cpu().getAsDouble() * inputs.growthFactor(), desired));
         return Stream.of(rate, latency, cpu).flatMap(Optional::stream);
     }
 
-    private static Target rate(double each, int wanted) {
-        return new Target(each / wanted, "%.0f requests a second for each, and %d are wanted".formatted(each, wanted));
+    private static Target rateTarget(double perInstance, int desired) {
+        return new Target(
+                perInstance / desired,
+                "%.0f requests per second per instance (target %d)".formatted(perInstance, desired));
     }
 
-    private static Target latency(double nanos, Duration wanted) {
+    private static Target latencyTarget(double nanos, Duration desired) {
         return new Target(
-                nanos / wanted.toNanos(),
-                "answers take %.0f ms, and %d ms are wanted".formatted(nanos / NANOS_PER_MILLI, wanted.toMillis()));
+                nanos / desired.toNanos(),
+                "mean latency is %.0f ms (target %d ms)".formatted(nanos / NANOS_PER_MILLI, desired.toMillis()));
     }
 
-    private static Target cpu(double used, int wanted) {
-        return new Target(
-                used / wanted, "%.0f %% of a processor for each, and %d %% are wanted".formatted(used, wanted));
+    private static Target cpuTarget(double used, int desired) {
+        return new Target(used / desired, "CPU usage is %.0f%% per instance (target %d%%)".formatted(used, desired));
     }
 }

@@ -1,4 +1,4 @@
-/** How many instances a load needs, decided without doing anything. */
+/** Pure decisions about how many instances a load requires. */
 @NullMarked
 package dev.holdfast.region.scaling;
 

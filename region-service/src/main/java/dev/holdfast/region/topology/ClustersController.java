@@ -1,21 +1,21 @@
 package dev.holdfast.region.topology;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.MERGE_PATCH;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.MERGE_PATCH;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.ClusterView;
 import dev.holdfast.api.Page;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -37,33 +37,33 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /api/v1/clusters}. */
+/** Serves {@code /api/v1/clusters}. */
 @RestController
 @RequestMapping("/api/v1/clusters")
 @Tag(name = "Clusters")
 class ClustersController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final ClusterTopology topology;
+    private final WriteExecutor writeExecutor;
+    private final ClusterService service;
 
-    ClustersController(ClusterStateStore store, Writes writes, ClusterTopology topology) {
+    ClustersController(ClusterStateStore store, WriteExecutor writeExecutor, ClusterService service) {
         this.store = store;
-        this.writes = writes;
-        this.topology = topology;
+        this.writeExecutor = writeExecutor;
+        this.service = service;
     }
 
     @GetMapping
     @Operation(operationId = "listClusters", summary = "List clusters", description = "Sorted by ID.")
-    Page<ClusterView> clusters(
+    Page<ClusterView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<ClusterId> after) {
         return store.read(view -> {
-            Page<Cluster> page =
-                    Pages.of(view.clusters(), cluster -> cluster.id().value(), after.map(ClusterId::value), limit);
+            Page<Cluster> page = Pagination.page(
+                    view.clusters(), cluster -> cluster.id().value(), after.map(ClusterId::value), limit);
             return new Page<>(
                     page.items().stream()
-                            .map(cluster -> ClusterTopology.view(view, cluster))
+                            .map(cluster -> ClusterService.view(view, cluster))
                             .toList(),
                     page.next());
         });
@@ -72,9 +72,9 @@ class ClustersController {
     @GetMapping("/{id}")
     @Operation(operationId = "getCluster", summary = "Get a cluster", description = """
             Returns the declaration and the state of each node. The ETag is the version of the declaration.""")
-    ClusterView cluster(@PathVariable ClusterId id, HttpServletResponse response) {
-        ClusterView cluster = store.read(view -> ClusterTopology.view(view, ClusterTopology.require(view, id)));
-        return Answers.tagged(response, cluster.version(), cluster);
+    ClusterView get(@PathVariable ClusterId id, HttpServletResponse response) {
+        ClusterView cluster = store.read(view -> ClusterService.view(view, ClusterService.require(view, id)));
+        return ResourceResponses.withEtag(response, cluster.version(), cluster);
     }
 
     @PutMapping(
@@ -101,10 +101,10 @@ class ClustersController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
     ResponseEntity<?> declare(
             @PathVariable ClusterId id, @RequestBody ClusterDeclaration declaration, WriteRequest request) {
-        return writes.perform(
+        return writeExecutor.execute(
                 request,
                 Optional.of(declaration),
-                change -> topology.declare(change, request.preconditions(), id, declaration));
+                change -> service.declare(change, request.preconditions(), id, declaration));
     }
 
     @PatchMapping(
@@ -121,15 +121,15 @@ class ClustersController {
             description = "The updated cluster",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ClusterView.class)))
     ResponseEntity<?> patch(@PathVariable ClusterId id, @RequestBody JsonNode patch, WriteRequest request) {
-        return writes.perform(
-                request, Optional.of(patch), change -> topology.patch(change, request.preconditions(), id, patch));
+        return writeExecutor.execute(
+                request, Optional.of(patch), change -> service.patch(change, request.preconditions(), id, patch));
     }
 
     @DeleteMapping("/{id}")
     @Operation(operationId = "deleteCluster", summary = "Delete a cluster", description = "Also deletes its nodes.")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
-        return writes.perform(
-                request, Optional.empty(), change -> topology.delete(change, request.preconditions(), id));
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
     }
 }

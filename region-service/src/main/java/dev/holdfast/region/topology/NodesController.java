@@ -1,31 +1,31 @@
 package dev.holdfast.region.topology;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.MERGE_PATCH;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.MERGE_PATCH;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.AdminStateRequest;
 import dev.holdfast.api.NodeDeclaration;
 import dev.holdfast.api.NodeView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.region.declaration.TextRules;
-import dev.holdfast.region.declaration.Violations;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
-import dev.holdfast.platform.web.Force;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.declaration.TextValidator;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -50,30 +50,30 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /api/v1/nodes}, the part that declares nodes and sets their admin state. */
+/** Serves the part of {@code /api/v1/nodes} that declares nodes and sets their admin state. */
 @RestController
 @RequestMapping("/api/v1/nodes")
 @Tag(name = "Nodes")
 class NodesController {
 
-    private static final String FORCE =
+    private static final String FORCE_DESCRIPTION =
             "Proceeds even for the last serving node. Requires the `admin` scope and a reason.";
 
-    private static final String REASON = "Reason, required with `force`.";
+    private static final String REASON_DESCRIPTION = "Reason, required with `force`.";
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final NodeTopology topology;
+    private final WriteExecutor writeExecutor;
+    private final NodeService service;
 
-    NodesController(ClusterStateStore store, Writes writes, NodeTopology topology) {
+    NodesController(ClusterStateStore store, WriteExecutor writeExecutor, NodeService service) {
         this.store = store;
-        this.writes = writes;
-        this.topology = topology;
+        this.writeExecutor = writeExecutor;
+        this.service = service;
     }
 
     @GetMapping
     @Operation(operationId = "listNodes", summary = "List nodes", description = "Sorted by ID.")
-    Page<NodeView> nodes(
+    Page<NodeView> list(
             @RequestParam Optional<ClusterId> cluster,
             @RequestParam Optional<RegionId> region,
             @RequestParam Optional<ZoneId> zone,
@@ -81,21 +81,21 @@ class NodesController {
             @RequestParam Optional<HealthStatus> health,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<NodeId> after) {
-        List<NodeView> matching = store.read(NodesController::all).stream()
+        List<NodeView> matching = store.read(NodesController::allNodeViews).stream()
                 .filter(node -> cluster.isEmpty() || cluster.get().equals(node.cluster()))
                 .filter(node -> region.isEmpty() || region.get().equals(node.region()))
                 .filter(node -> zone.isEmpty() || zone.get().equals(node.zone()))
                 .filter(node -> adminState.isEmpty() || adminState.get() == node.adminState())
                 .filter(node -> health.isEmpty() || health.get() == node.health())
                 .toList();
-        return Pages.of(matching, node -> node.id().value(), after.map(NodeId::value), limit);
+        return Pagination.page(matching, node -> node.id().value(), after.map(NodeId::value), limit);
     }
 
     @GetMapping("/{id}")
     @Operation(operationId = "getNode", summary = "Get a node")
-    NodeView node(@PathVariable NodeId id, HttpServletResponse response) {
-        NodeView node = store.read(view -> NodeTopology.view(view, NodeTopology.require(view, id)));
-        return Answers.tagged(response, node.version(), node);
+    NodeView get(@PathVariable NodeId id, HttpServletResponse response) {
+        NodeView node = store.read(view -> NodeService.view(view, NodeService.require(view, id)));
+        return ResourceResponses.withEtag(response, node.version(), node);
     }
 
     @PutMapping(
@@ -121,15 +121,15 @@ class NodesController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
     ResponseEntity<?> declare(
             @PathVariable NodeId id,
-            @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
-            @Parameter(description = REASON) @RequestParam Optional<String> reason,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = REASON_DESCRIPTION) @RequestParam Optional<String> reason,
             @RequestBody NodeDeclaration declaration,
             WriteRequest request) {
-        Optional<String> forced = forced(force, reason);
-        return writes.perform(
+        Optional<String> forceReason = authorizeForce(force, reason);
+        return writeExecutor.execute(
                 request,
                 Optional.of(declaration),
-                change -> topology.declare(change, request.preconditions(), id, declaration, forced));
+                change -> service.declare(change, request.preconditions(), id, declaration, forceReason));
     }
 
     @PatchMapping(
@@ -149,15 +149,15 @@ class NodesController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
     ResponseEntity<?> patch(
             @PathVariable NodeId id,
-            @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
-            @Parameter(description = REASON) @RequestParam Optional<String> reason,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = REASON_DESCRIPTION) @RequestParam Optional<String> reason,
             @RequestBody JsonNode patch,
             WriteRequest request) {
-        Optional<String> forced = forced(force, reason);
-        return writes.perform(
+        Optional<String> forceReason = authorizeForce(force, reason);
+        return writeExecutor.execute(
                 request,
                 Optional.of(patch),
-                change -> topology.patch(change, request.preconditions(), id, patch, forced));
+                change -> service.patch(change, request.preconditions(), id, patch, forceReason));
     }
 
     @DeleteMapping("/{id}")
@@ -167,12 +167,12 @@ class NodesController {
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(
             @PathVariable NodeId id,
-            @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
-            @Parameter(description = REASON) @RequestParam Optional<String> reason,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = REASON_DESCRIPTION) @RequestParam Optional<String> reason,
             WriteRequest request) {
-        Optional<String> forced = forced(force, reason);
-        return writes.perform(
-                request, Optional.empty(), change -> topology.delete(change, request.preconditions(), id, forced));
+        Optional<String> forceReason = authorizeForce(force, reason);
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> service.delete(change, request.preconditions(), id, forceReason));
     }
 
     @PutMapping(
@@ -192,33 +192,34 @@ class NodesController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = NodeView.class)))
     ResponseEntity<?> setAdminState(
             @PathVariable NodeId id,
-            @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
-            @RequestBody AdminStateRequest wanted,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @RequestBody AdminStateRequest body,
             WriteRequest request) {
         if (force) {
-            Force.requireAllowed(wanted.reason());
+            SafetyOverride.requireAllowed(body.reason());
         }
-        return writes.perform(
+        return writeExecutor.execute(
                 request,
-                Optional.of(wanted),
-                change -> topology.setAdminState(change, request.preconditions(), id, wanted, force));
+                Optional.of(body),
+                change -> service.setAdminState(change, request.preconditions(), id, body, force));
     }
 
-    /** Why even the last node that takes traffic may leave service; empty unless an administrator forces that. */
-    private static Optional<String> forced(boolean force, Optional<String> reason) {
+    /** Authorizes a forced change and returns its reason, or empty if {@code force} is false. */
+    private static Optional<String> authorizeForce(boolean force, Optional<String> reason) {
         if (!force) {
             return Optional.empty();
         }
-        Force.requireAllowed(reason);
+        SafetyOverride.requireAllowed(reason);
         Violations violations = new Violations();
-        reason.ifPresent(text -> TextRules.check("reason", text, violations));
+        reason.ifPresent(text -> TextValidator.check("reason", text, violations));
         violations.throwIfAny();
         return reason;
     }
 
-    private static List<NodeView> all(StateView view) {
+    private static List<NodeView> allNodeViews(StateView view) {
         return ClusterStateReplica.readAll(view).clusters().values().stream()
-                .flatMap(members -> members.nodes().stream().map(node -> NodeView.of(node, members)))
+                .flatMap(clusterSnapshot ->
+                        clusterSnapshot.nodes().stream().map(node -> NodeView.of(node, clusterSnapshot)))
                 .sorted(Comparator.comparing(NodeView::id))
                 .toList();
     }

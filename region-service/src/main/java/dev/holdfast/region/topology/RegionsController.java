@@ -1,21 +1,21 @@
 package dev.holdfast.region.topology;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.MERGE_PATCH;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.MERGE_PATCH;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.Page;
 import dev.holdfast.api.RegionDeclaration;
 import dev.holdfast.api.RegionView;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -37,39 +37,39 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /api/v1/regions}. */
+/** Serves {@code /api/v1/regions}. */
 @RestController
 @RequestMapping("/api/v1/regions")
 @Tag(name = "Regions")
 class RegionsController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final RegionTopology topology;
+    private final WriteExecutor writeExecutor;
+    private final RegionService service;
 
-    RegionsController(ClusterStateStore store, Writes writes, RegionTopology topology) {
+    RegionsController(ClusterStateStore store, WriteExecutor writeExecutor, RegionService service) {
         this.store = store;
-        this.writes = writes;
-        this.topology = topology;
+        this.writeExecutor = writeExecutor;
+        this.service = service;
     }
 
     @GetMapping
     @Operation(operationId = "listRegions", summary = "List regions", description = "Sorted by ID.")
-    Page<RegionView> regions(
+    Page<RegionView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<RegionId> after) {
         return store.read(view -> {
             Page<Region> page =
-                    Pages.of(view.regions(), region -> region.id().value(), after.map(RegionId::value), limit);
-            return new Page<>(RegionTopology.views(view, page.items()), page.next());
+                    Pagination.page(view.regions(), region -> region.id().value(), after.map(RegionId::value), limit);
+            return new Page<>(RegionService.views(view, page.items()), page.next());
         });
     }
 
     @GetMapping("/{id}")
     @Operation(operationId = "getRegion", summary = "Get a region")
-    RegionView region(@PathVariable RegionId id, HttpServletResponse response) {
-        RegionView region = store.read(view -> RegionTopology.view(view, RegionTopology.require(view, id)));
-        return Answers.tagged(response, region.version(), region);
+    RegionView get(@PathVariable RegionId id, HttpServletResponse response) {
+        RegionView region = store.read(view -> RegionService.view(view, RegionService.require(view, id)));
+        return ResourceResponses.withEtag(response, region.version(), region);
     }
 
     @PutMapping(
@@ -93,10 +93,10 @@ class RegionsController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
     ResponseEntity<?> declare(
             @PathVariable RegionId id, @RequestBody RegionDeclaration declaration, WriteRequest request) {
-        return writes.perform(
+        return writeExecutor.execute(
                 request,
                 Optional.of(declaration),
-                change -> topology.declare(change, request.preconditions(), id, declaration));
+                change -> service.declare(change, request.preconditions(), id, declaration));
     }
 
     @PatchMapping(
@@ -115,8 +115,8 @@ class RegionsController {
             description = "The updated region",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RegionView.class)))
     ResponseEntity<?> patch(@PathVariable RegionId id, @RequestBody JsonNode patch, WriteRequest request) {
-        return writes.perform(
-                request, Optional.of(patch), change -> topology.patch(change, request.preconditions(), id, patch));
+        return writeExecutor.execute(
+                request, Optional.of(patch), change -> service.patch(change, request.preconditions(), id, patch));
     }
 
     @DeleteMapping("/{id}")
@@ -124,7 +124,7 @@ class RegionsController {
             Rejected if the region has nodes or hosts, a safety rule covers it, or all other regions are off.""")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable RegionId id, WriteRequest request) {
-        return writes.perform(
-                request, Optional.empty(), change -> topology.delete(change, request.preconditions(), id));
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
     }
 }

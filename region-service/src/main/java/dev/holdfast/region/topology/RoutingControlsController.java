@@ -1,9 +1,9 @@
 package dev.holdfast.region.topology;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.Page;
 import dev.holdfast.api.RoutingControlRequest;
@@ -11,15 +11,15 @@ import dev.holdfast.api.RoutingControlView;
 import dev.holdfast.api.RoutingControlsRequest;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.routing.SafetyRuleId;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
-import dev.holdfast.region.topology.RoutingControls.Overrides;
-import dev.holdfast.platform.web.Force;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
+import dev.holdfast.region.topology.RoutingControlService.Overrides;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -41,44 +41,45 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /api/v1/routing-controls}. */
+/** Serves {@code /api/v1/routing-controls}. */
 @RestController
 @RequestMapping("/api/v1/routing-controls")
 @Tag(name = "Routing controls")
 class RoutingControlsController {
 
-    private static final String FORCE =
+    private static final String FORCE_DESCRIPTION =
             "Proceeds even if a cluster loses all serving nodes. Requires the `admin` scope and a reason.";
 
-    private static final String OVERRIDE = "IDs of safety rules to bypass. Requires the `admin` scope and a reason.";
+    private static final String OVERRIDE_DESCRIPTION =
+            "IDs of safety rules to bypass. Requires the `admin` scope and a reason.";
 
-    private static final String EFFECT = """
+    private static final String EFFECT_DESCRIPTION = """
             Gateways send no new requests to nodes whose control is off. In-flight requests and PostgreSQL writes \
             continue. Rejected if it violates a safety rule or leaves a cluster without a serving node.""";
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final RoutingControls controls;
+    private final WriteExecutor writeExecutor;
+    private final RoutingControlService service;
 
-    RoutingControlsController(ClusterStateStore store, Writes writes, RoutingControls controls) {
+    RoutingControlsController(ClusterStateStore store, WriteExecutor writeExecutor, RoutingControlService service) {
         this.store = store;
-        this.writes = writes;
-        this.controls = controls;
+        this.writeExecutor = writeExecutor;
+        this.service = service;
     }
 
     @GetMapping
     @Operation(operationId = "listRoutingControls", summary = "List routing controls", description = """
             Each region has a control, as does each cluster in each region where it has nodes. The ETag covers all \
             controls.""")
-    Page<RoutingControlView> all(
+    Page<RoutingControlView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<RoutingControlId> after,
             HttpServletResponse response) {
-        return store.read(view -> Answers.tagged(
+        return store.read(view -> ResourceResponses.withEtag(
                 response,
-                RoutingControls.version(view),
-                Pages.of(
-                        RoutingControls.all(view),
+                RoutingControlService.version(view),
+                Pagination.page(
+                        RoutingControlService.list(view),
                         control -> control.id().value(),
                         after.map(RoutingControlId::value),
                         limit)));
@@ -86,27 +87,30 @@ class RoutingControlsController {
 
     @GetMapping("/{region}")
     @Operation(operationId = "getRegionRoutingControl", summary = "Get a region routing control")
-    RoutingControlView ofRegion(@PathVariable RegionId region, HttpServletResponse response) {
-        return show(RoutingControlId.of(region), response);
+    RoutingControlView getRegionControl(@PathVariable RegionId region, HttpServletResponse response) {
+        return getControl(RoutingControlId.of(region), response);
     }
 
     @GetMapping("/{region}/{cluster}")
     @Operation(operationId = "getClusterRoutingControl", summary = "Get a cluster routing control")
-    RoutingControlView ofCluster(
+    RoutingControlView getClusterControl(
             @PathVariable RegionId region, @PathVariable ClusterId cluster, HttpServletResponse response) {
-        return show(RoutingControlId.of(region, cluster), response);
+        return getControl(RoutingControlId.of(region, cluster), response);
     }
 
-    private RoutingControlView show(RoutingControlId id, HttpServletResponse response) {
-        RoutingControlView control = store.read(view -> RoutingControls.view(view, id));
-        return Answers.tagged(response, control.version(), control);
+    private RoutingControlView getControl(RoutingControlId id, HttpServletResponse response) {
+        RoutingControlView control = store.read(view -> RoutingControlService.view(view, id));
+        return ResourceResponses.withEtag(response, control.version(), control);
     }
 
     @PutMapping(
             path = "/{region}",
             consumes = {JSON, YAML, X_YAML, TEXT_YAML},
             produces = JSON)
-    @Operation(operationId = "setRegionRoutingControl", summary = "Set a region routing control", description = EFFECT)
+    @Operation(
+            operationId = "setRegionRoutingControl",
+            summary = "Set a region routing control",
+            description = EFFECT_DESCRIPTION)
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlRequest.class)))
@@ -114,13 +118,14 @@ class RoutingControlsController {
             responseCode = "200",
             description = "The updated control",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlView.class)))
-    ResponseEntity<?> turnRegion(
+    ResponseEntity<?> setRegionControl(
             @PathVariable RegionId region,
-            @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
-            @Parameter(description = OVERRIDE) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,
-            @RequestBody RoutingControlRequest wanted,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = OVERRIDE_DESCRIPTION) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,
+            @RequestBody RoutingControlRequest body,
             WriteRequest request) {
-        return turn(RoutingControlId.of(region), wanted, overrides(force, override, wanted.reason()), request);
+        return setControl(
+                RoutingControlId.of(region), body, authorizeOverrides(force, override, body.reason()), request);
     }
 
     @PutMapping(
@@ -130,7 +135,7 @@ class RoutingControlsController {
     @Operation(
             operationId = "setClusterRoutingControl",
             summary = "Set a cluster routing control",
-            description = EFFECT)
+            description = EFFECT_DESCRIPTION)
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlRequest.class)))
@@ -138,22 +143,26 @@ class RoutingControlsController {
             responseCode = "200",
             description = "The updated control",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlView.class)))
-    ResponseEntity<?> turnCluster(
+    ResponseEntity<?> setClusterControl(
             @PathVariable RegionId region,
             @PathVariable ClusterId cluster,
-            @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
-            @Parameter(description = OVERRIDE) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,
-            @RequestBody RoutingControlRequest wanted,
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = OVERRIDE_DESCRIPTION) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,
+            @RequestBody RoutingControlRequest body,
             WriteRequest request) {
-        return turn(RoutingControlId.of(region, cluster), wanted, overrides(force, override, wanted.reason()), request);
+        return setControl(
+                RoutingControlId.of(region, cluster),
+                body,
+                authorizeOverrides(force, override, body.reason()),
+                request);
     }
 
-    private ResponseEntity<?> turn(
-            RoutingControlId id, RoutingControlRequest wanted, Overrides overrides, WriteRequest request) {
-        return writes.perform(
+    private ResponseEntity<?> setControl(
+            RoutingControlId id, RoutingControlRequest body, Overrides overrides, WriteRequest request) {
+        return writeExecutor.execute(
                 request,
-                Optional.of(wanted),
-                change -> controls.turn(change, request.preconditions(), id, wanted, overrides));
+                Optional.of(body),
+                change -> service.set(change, request.preconditions(), id, body, overrides));
     }
 
     @PatchMapping(
@@ -162,29 +171,27 @@ class RoutingControlsController {
     @Operation(
             operationId = "setSeveralRoutingControls",
             summary = "Set several routing controls",
-            description = "Applies all changes atomically. " + EFFECT)
+            description = "Applies all changes atomically. " + EFFECT_DESCRIPTION)
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = @Content(mediaType = JSON, schema = @Schema(implementation = RoutingControlsRequest.class)))
     @ApiResponse(responseCode = "200", description = "The updated controls")
-    ResponseEntity<?> turnAll(
-            @Parameter(description = FORCE) @RequestParam(defaultValue = "false") boolean force,
-            @Parameter(description = OVERRIDE) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,
-            @RequestBody RoutingControlsRequest wanted,
+    ResponseEntity<?> setControls(
+            @Parameter(description = FORCE_DESCRIPTION) @RequestParam(defaultValue = "false") boolean force,
+            @Parameter(description = OVERRIDE_DESCRIPTION) @RequestParam(defaultValue = "") Set<SafetyRuleId> override,
+            @RequestBody RoutingControlsRequest body,
             WriteRequest request) {
-        Overrides overrides = overrides(force, override, wanted.reason());
-        return writes.perform(
-                request,
-                Optional.of(wanted),
-                change -> controls.turnAll(change, request.preconditions(), wanted, overrides));
+        Overrides overrides = authorizeOverrides(force, override, body.reason());
+        return writeExecutor.execute(
+                request, Optional.of(body), change -> service.setAll(change, request.preconditions(), body, overrides));
     }
 
-    private static Overrides overrides(boolean force, Set<SafetyRuleId> rules, Optional<String> reason) {
+    private static Overrides authorizeOverrides(boolean force, Set<SafetyRuleId> rules, Optional<String> reason) {
         if (force) {
-            Force.requireAllowed(reason);
+            SafetyOverride.requireAllowed(reason);
         }
         if (!rules.isEmpty()) {
-            Force.requireAllowed("override", reason);
+            SafetyOverride.requireAllowed("override", reason);
         }
         return new Overrides(force, Set.copyOf(rules));
     }

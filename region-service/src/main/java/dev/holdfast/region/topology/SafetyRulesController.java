@@ -1,9 +1,9 @@
 package dev.holdfast.region.topology;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.MasterSwitchRequest;
 import dev.holdfast.api.Page;
@@ -11,10 +11,10 @@ import dev.holdfast.api.SafetyRuleDeclaration;
 import dev.holdfast.api.SafetyRuleView;
 import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -34,20 +34,20 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /api/v1/safety-rules}. */
+/** Serves {@code /api/v1/safety-rules}. */
 @RestController
 @RequestMapping("/api/v1/safety-rules")
 @Tag(name = "Safety rules")
 class SafetyRulesController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final SafetyRules rules;
+    private final WriteExecutor writeExecutor;
+    private final SafetyRuleService service;
 
-    SafetyRulesController(ClusterStateStore store, Writes writes, SafetyRules rules) {
+    SafetyRulesController(ClusterStateStore store, WriteExecutor writeExecutor, SafetyRuleService service) {
         this.store = store;
-        this.writes = writes;
-        this.rules = rules;
+        this.writeExecutor = writeExecutor;
+        this.service = service;
     }
 
     @GetMapping
@@ -55,17 +55,18 @@ class SafetyRulesController {
             operationId = "listSafetyRules",
             summary = "List safety rules",
             description = "Includes the built-in rule. Sorted by ID.")
-    Page<SafetyRuleView> all(
+    Page<SafetyRuleView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<SafetyRuleId> after) {
-        return Pages.of(store.read(SafetyRules::all), rule -> rule.id().value(), after.map(SafetyRuleId::value), limit);
+        return Pagination.page(
+                store.read(SafetyRuleService::list), rule -> rule.id().value(), after.map(SafetyRuleId::value), limit);
     }
 
     @GetMapping("/{id}")
     @Operation(operationId = "getSafetyRule", summary = "Get a safety rule")
-    SafetyRuleView one(@PathVariable SafetyRuleId id, HttpServletResponse response) {
-        SafetyRuleView rule = store.read(view -> SafetyRules.view(view, id));
-        return Answers.tagged(response, rule.version(), rule);
+    SafetyRuleView get(@PathVariable SafetyRuleId id, HttpServletResponse response) {
+        SafetyRuleView rule = store.read(view -> SafetyRuleService.view(view, id));
+        return ResourceResponses.withEtag(response, rule.version(), rule);
     }
 
     @PutMapping(
@@ -91,10 +92,10 @@ class SafetyRulesController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
     ResponseEntity<?> declare(
             @PathVariable SafetyRuleId id, @RequestBody SafetyRuleDeclaration declaration, WriteRequest request) {
-        return writes.perform(
+        return writeExecutor.execute(
                 request,
                 Optional.of(declaration),
-                change -> rules.declare(change, request.preconditions(), id, declaration));
+                change -> service.declare(change, request.preconditions(), id, declaration));
     }
 
     @PutMapping(
@@ -112,18 +113,19 @@ class SafetyRulesController {
             responseCode = "200",
             description = "The updated rule",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = SafetyRuleView.class)))
-    ResponseEntity<?> turnMasterSwitch(
-            @PathVariable SafetyRuleId id, @RequestBody MasterSwitchRequest wanted, WriteRequest request) {
-        return writes.perform(
+    ResponseEntity<?> setMasterSwitch(
+            @PathVariable SafetyRuleId id, @RequestBody MasterSwitchRequest body, WriteRequest request) {
+        return writeExecutor.execute(
                 request,
-                Optional.of(wanted),
-                change -> rules.turnMasterSwitch(change, request.preconditions(), id, wanted));
+                Optional.of(body),
+                change -> service.setMasterSwitch(change, request.preconditions(), id, body));
     }
 
     @DeleteMapping("/{id}")
     @Operation(operationId = "deleteSafetyRule", summary = "Delete a safety rule")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable SafetyRuleId id, WriteRequest request) {
-        return writes.perform(request, Optional.empty(), change -> rules.delete(change, request.preconditions(), id));
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> service.delete(change, request.preconditions(), id));
     }
 }

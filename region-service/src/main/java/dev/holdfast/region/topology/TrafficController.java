@@ -1,19 +1,19 @@
 package dev.holdfast.region.topology;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.FaultRequest;
 import dev.holdfast.api.VersionTag;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
-import dev.holdfast.region.request.Writes;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -30,34 +30,35 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What operators do with the requests to a cluster, at {@code /api/v1/clusters/{id}/fault} and {@code /cache}. */
+/** Serves fault injection and cache purging at {@code /api/v1/clusters/{id}/fault} and {@code /cache}. */
 @RestController
 @RequestMapping("/api/v1/clusters/{id}")
 @Tag(name = "Traffic")
 class TrafficController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final TrafficOrders orders;
+    private final WriteExecutor writeExecutor;
+    private final ClusterTrafficService service;
 
-    TrafficController(ClusterStateStore store, Writes writes, TrafficOrders orders) {
+    TrafficController(ClusterStateStore store, WriteExecutor writeExecutor, ClusterTrafficService service) {
         this.store = store;
-        this.writes = writes;
-        this.orders = orders;
+        this.writeExecutor = writeExecutor;
+        this.service = service;
     }
 
     @GetMapping(path = "/fault", produces = JSON)
     @Operation(operationId = "getInjectedFault", summary = "Get the injected fault")
     @ApiResponse(responseCode = "200", description = "The active fault")
     @ApiResponse(responseCode = "204", description = "No active fault", content = @Content)
-    ResponseEntity<Fault> fault(@PathVariable ClusterId id) {
+    ResponseEntity<Fault> getFault(@PathVariable ClusterId id) {
         return store.<ResponseEntity<Fault>>read(view -> {
-            ClusterTopology.require(view, id);
+            ClusterService.require(view, id);
             Optional<ClusterTraffic> traffic = view.traffic(id);
-            ResponseEntity.BodyBuilder answer = ResponseEntity.status(
-                    traffic.flatMap(known -> running(known, view)).isPresent() ? 200 : 204);
-            traffic.ifPresent(known -> answer.eTag(VersionTag.of(known.version())));
-            return answer.body(traffic.flatMap(known -> running(known, view)).orElse(null));
+            ResponseEntity.BodyBuilder response = ResponseEntity.status(
+                    traffic.flatMap(known -> activeFault(known, view)).isPresent() ? 200 : 204);
+            traffic.ifPresent(known -> response.eTag(VersionTag.of(known.version())));
+            return response.body(
+                    traffic.flatMap(known -> activeFault(known, view)).orElse(null));
         });
     }
 
@@ -75,27 +76,29 @@ class TrafficController {
             responseCode = "200",
             description = "The active fault",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = Fault.class)))
-    ResponseEntity<?> inject(@PathVariable ClusterId id, @RequestBody FaultRequest wanted, WriteRequest request) {
-        return writes.perform(
-                request, Optional.of(wanted), change -> orders.inject(change, request.preconditions(), id, wanted));
+    ResponseEntity<?> injectFault(@PathVariable ClusterId id, @RequestBody FaultRequest body, WriteRequest request) {
+        return writeExecutor.execute(
+                request, Optional.of(body), change -> service.injectFault(change, request.preconditions(), id, body));
     }
 
     @DeleteMapping("/fault")
     @Operation(operationId = "removeInjectedFault", summary = "Remove the injected fault")
     @ApiResponse(responseCode = "204", description = "Removed", content = @Content)
-    ResponseEntity<?> end(@PathVariable ClusterId id, WriteRequest request) {
-        return writes.perform(request, Optional.empty(), change -> orders.end(change, request.preconditions(), id));
+    ResponseEntity<?> removeFault(@PathVariable ClusterId id, WriteRequest request) {
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> service.removeFault(change, request.preconditions(), id));
     }
 
     @PostMapping("/cache/purge")
     @Operation(operationId = "purgeResponseCache", summary = "Purge the response cache", description = """
             Gateways usually purge within a second. Stale responses for `staleIfError` are removed too.""")
     @ApiResponse(responseCode = "204", description = "Purge requested", content = @Content)
-    ResponseEntity<?> purge(@PathVariable ClusterId id, WriteRequest request) {
-        return writes.perform(request, Optional.empty(), change -> orders.purge(change, request.preconditions(), id));
+    ResponseEntity<?> purgeCache(@PathVariable ClusterId id, WriteRequest request) {
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> service.purgeCache(change, request.preconditions(), id));
     }
 
-    private static Optional<Fault> running(ClusterTraffic traffic, StateView view) {
+    private static Optional<Fault> activeFault(ClusterTraffic traffic, StateView view) {
         return traffic.fault().filter(fault -> view.now().isBefore(fault.until()));
     }
 }

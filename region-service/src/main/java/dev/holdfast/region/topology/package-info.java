@@ -1,4 +1,4 @@
-/** The topology API: regions, clusters and nodes, declared and looked at. */
+/** The topology API: declares and reads regions, clusters and nodes. */
 @NullMarked
 package dev.holdfast.region.topology;
 

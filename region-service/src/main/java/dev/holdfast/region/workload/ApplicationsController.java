@@ -1,21 +1,21 @@
 package dev.holdfast.region.workload;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.ApplicationView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.deployment.Application;
 import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -36,38 +36,42 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /api/v1/applications}. */
+/** Serves {@code /api/v1/applications}. */
 @RestController
 @RequestMapping("/api/v1/applications")
 @Tag(name = "Applications")
 class ApplicationsController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final Applications applications;
-    private final InstanceOutput output;
+    private final WriteExecutor writeExecutor;
+    private final ApplicationService applicationService;
+    private final InstanceOutputReader output;
 
-    ApplicationsController(ClusterStateStore store, Writes writes, Applications applications, InstanceOutput output) {
+    ApplicationsController(
+            ClusterStateStore store,
+            WriteExecutor writeExecutor,
+            ApplicationService applicationService,
+            InstanceOutputReader output) {
         this.store = store;
-        this.writes = writes;
-        this.applications = applications;
+        this.writeExecutor = writeExecutor;
+        this.applicationService = applicationService;
         this.output = output;
     }
 
     @GetMapping
     @Operation(operationId = "listApplications", summary = "List applications", description = "Sorted by ID.")
-    Page<ApplicationView> all(
+    Page<ApplicationView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<ClusterId> after) {
         return store.read(view -> {
-            Page<Application> page = Pages.of(
+            Page<Application> page = Pagination.page(
                     view.workloads().applications(),
                     application -> application.cluster().value(),
                     after.map(ClusterId::value),
                     limit);
             return new Page<>(
                     page.items().stream()
-                            .map(application -> Applications.view(view, application))
+                            .map(application -> ApplicationService.view(view, application))
                             .toList(),
                     page.next());
         });
@@ -75,9 +79,10 @@ class ApplicationsController {
 
     @GetMapping("/{id}")
     @Operation(operationId = "getApplication", summary = "Get an application")
-    ApplicationView one(@PathVariable ClusterId id, HttpServletResponse response) {
-        ApplicationView application = store.read(view -> Applications.view(view, Applications.require(view, id)));
-        return Answers.tagged(response, application.version(), application);
+    ApplicationView get(@PathVariable ClusterId id, HttpServletResponse response) {
+        ApplicationView application =
+                store.read(view -> ApplicationService.view(view, ApplicationService.require(view, id)));
+        return ResourceResponses.withEtag(response, application.version(), application);
     }
 
     @GetMapping("/{id}/instances/{instance}/output")
@@ -89,7 +94,7 @@ class ApplicationsController {
             @PathVariable ClusterId id,
             @PathVariable NodeId instance,
             @RequestParam(defaultValue = "100") @Min(1) @Max(1000) int lines) {
-        return output.of(id, instance, lines);
+        return output.tail(id, instance, lines);
     }
 
     @PutMapping(
@@ -112,10 +117,10 @@ class ApplicationsController {
             content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
     ResponseEntity<?> declare(
             @PathVariable ClusterId id, @RequestBody ApplicationSettings declaration, WriteRequest request) {
-        return writes.perform(
+        return writeExecutor.execute(
                 request,
                 Optional.of(declaration),
-                change -> applications.declare(change, request.preconditions(), id, declaration));
+                change -> applicationService.declare(change, request.preconditions(), id, declaration));
     }
 
     @DeleteMapping("/{id}")
@@ -125,7 +130,7 @@ class ApplicationsController {
             description = "Stops its instances. The cluster is not deleted.")
     @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
     ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
-        return writes.perform(
-                request, Optional.empty(), change -> applications.delete(change, request.preconditions(), id));
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> applicationService.delete(change, request.preconditions(), id));
     }
 }

@@ -1,22 +1,22 @@
 package dev.holdfast.region.workload;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.DeploymentActionRequest;
 import dev.holdfast.api.DeploymentRequest;
 import dev.holdfast.api.DeploymentView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.deployment.DeploymentId;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
-import dev.holdfast.region.rollout.DeploymentAction;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
+import dev.holdfast.region.rollout.DeploymentAction;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -36,38 +36,39 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /api/v1/deployments}. */
+/** Serves {@code /api/v1/deployments}. */
 @RestController
 @RequestMapping("/api/v1/deployments")
 @Tag(name = "Deployments")
 class DeploymentsController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final Deployments deployments;
+    private final WriteExecutor writeExecutor;
+    private final DeploymentService deploymentService;
 
-    DeploymentsController(ClusterStateStore store, Writes writes, Deployments deployments) {
+    DeploymentsController(ClusterStateStore store, WriteExecutor writeExecutor, DeploymentService deploymentService) {
         this.store = store;
-        this.writes = writes;
-        this.deployments = deployments;
+        this.writeExecutor = writeExecutor;
+        this.deploymentService = deploymentService;
     }
 
     @GetMapping
     @Operation(operationId = "listDeployments", summary = "List deployments", description = """
             With `application`, returns its deployments, newest first. Otherwise returns the latest deployment of \
             each application.""")
-    Page<DeploymentView> all(
+    Page<DeploymentView> list(
             @RequestParam Optional<ClusterId> application,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<DeploymentId> after) {
         if (application.isEmpty()) {
-            return Pages.of(
-                    store.<List<DeploymentView>>read(Deployments::newest),
+            return Pagination.page(
+                    store.<List<DeploymentView>>read(DeploymentService::latestPerApplication),
                     deployment -> deployment.id().value(),
                     after.map(DeploymentId::value),
                     limit);
         }
-        List<DeploymentView> found = store.read(view -> Deployments.of(view, application.get(), after, limit + 1));
+        List<DeploymentView> found =
+                store.read(view -> DeploymentService.listFor(view, application.get(), after, limit + 1));
         return found.size() <= limit
                 ? new Page<>(found, Optional.empty())
                 : new Page<>(
@@ -77,9 +78,9 @@ class DeploymentsController {
 
     @GetMapping("/{id}")
     @Operation(operationId = "getDeployment", summary = "Get a deployment")
-    DeploymentView one(@PathVariable DeploymentId id, HttpServletResponse response) {
-        DeploymentView deployment = store.read(view -> DeploymentView.of(Deployments.require(view, id)));
-        return Answers.tagged(response, deployment.version(), deployment);
+    DeploymentView get(@PathVariable DeploymentId id, HttpServletResponse response) {
+        DeploymentView deployment = store.read(view -> DeploymentView.of(DeploymentService.require(view, id)));
+        return ResourceResponses.withEtag(response, deployment.version(), deployment);
     }
 
     @PostMapping(
@@ -95,8 +96,8 @@ class DeploymentsController {
             responseCode = "202",
             description = "Started",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentView.class)))
-    ResponseEntity<?> begin(@RequestBody DeploymentRequest wanted, WriteRequest request) {
-        return writes.perform(request, Optional.of(wanted), change -> deployments.begin(change, wanted));
+    ResponseEntity<?> start(@RequestBody DeploymentRequest body, WriteRequest request) {
+        return writeExecutor.execute(request, Optional.of(body), change -> deploymentService.start(change, body));
     }
 
     @PostMapping(path = "/{id}/pause", consumes = JSON, produces = JSON)
@@ -106,8 +107,8 @@ class DeploymentsController {
             description = "Paused",
             content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> pause(
-            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, DeploymentAction.PAUSE, wanted, request);
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.PAUSE, body, request);
     }
 
     @PostMapping(path = "/{id}/resume", consumes = JSON, produces = JSON)
@@ -120,8 +121,8 @@ class DeploymentsController {
             description = "Resumed",
             content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> resume(
-            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, DeploymentAction.RESUME, wanted, request);
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.RESUME, body, request);
     }
 
     @PostMapping(path = "/{id}/promote", consumes = JSON, produces = JSON)
@@ -134,8 +135,8 @@ class DeploymentsController {
             description = "Promoted; the next step starts when its instances are ready",
             content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> promote(
-            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, DeploymentAction.PROMOTE, wanted, request);
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.PROMOTE, body, request);
     }
 
     @PostMapping(path = "/{id}/abort", consumes = JSON, produces = JSON)
@@ -148,15 +149,15 @@ class DeploymentsController {
             description = "Accepted",
             content = @Content(schema = @Schema(implementation = DeploymentView.class)))
     ResponseEntity<?> abort(
-            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest wanted, WriteRequest request) {
-        return act(id, DeploymentAction.ABORT, wanted, request);
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.ABORT, body, request);
     }
 
-    private ResponseEntity<?> act(
-            DeploymentId id, DeploymentAction action, DeploymentActionRequest wanted, WriteRequest request) {
-        return writes.perform(
+    private ResponseEntity<?> applyAction(
+            DeploymentId id, DeploymentAction action, DeploymentActionRequest body, WriteRequest request) {
+        return writeExecutor.execute(
                 request,
-                Optional.of(wanted),
-                change -> deployments.act(change, request.preconditions(), id, action, wanted));
+                Optional.of(body),
+                change -> deploymentService.applyAction(change, request.preconditions(), id, action, body));
     }
 }

@@ -1,20 +1,20 @@
 package dev.holdfast.region.workload;
 
-import static dev.holdfast.region.request.DocumentMedia.JSON;
-import static dev.holdfast.region.request.DocumentMedia.TEXT_YAML;
-import static dev.holdfast.region.request.DocumentMedia.X_YAML;
-import static dev.holdfast.region.request.DocumentMedia.YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.HostDeclaration;
 import dev.holdfast.api.HostView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.region.request.Answers;
-import dev.holdfast.region.request.Pages;
-import dev.holdfast.region.request.Writes;
-import dev.holdfast.platform.web.Force;
+import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.request.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -35,35 +35,36 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /api/v1/hosts}. */
+/** Serves {@code /api/v1/hosts}. */
 @RestController
 @RequestMapping("/api/v1/hosts")
 @Tag(name = "Hosts")
 class HostsController {
 
     private final ClusterStateStore store;
-    private final Writes writes;
-    private final Hosts hosts;
+    private final WriteExecutor writeExecutor;
+    private final HostService hostService;
 
-    HostsController(ClusterStateStore store, Writes writes, Hosts hosts) {
+    HostsController(ClusterStateStore store, WriteExecutor writeExecutor, HostService hostService) {
         this.store = store;
-        this.writes = writes;
-        this.hosts = hosts;
+        this.writeExecutor = writeExecutor;
+        this.hostService = hostService;
     }
 
     @GetMapping
     @Operation(operationId = "listHosts", summary = "List hosts", description = "Sorted by ID.")
-    Page<HostView> all(
+    Page<HostView> list(
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<HostId> after) {
-        return Pages.of(store.read(Hosts::views), host -> host.id().value(), after.map(HostId::value), limit);
+        return Pagination.page(
+                store.read(HostService::views), host -> host.id().value(), after.map(HostId::value), limit);
     }
 
     @GetMapping("/{id}")
     @Operation(operationId = "getHost", summary = "Get a host")
-    HostView one(@PathVariable HostId id, HttpServletResponse response) {
-        HostView host = store.read(view -> Hosts.view(view, id));
-        return Answers.tagged(response, host.version(), host);
+    HostView get(@PathVariable HostId id, HttpServletResponse response) {
+        HostView host = store.read(view -> HostService.view(view, id));
+        return ResourceResponses.withEtag(response, host.version(), host);
     }
 
     @PutMapping(
@@ -86,10 +87,10 @@ class HostsController {
             description = "The new host",
             content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
     ResponseEntity<?> declare(@PathVariable HostId id, @RequestBody HostDeclaration declaration, WriteRequest request) {
-        return writes.perform(
+        return writeExecutor.execute(
                 request,
                 Optional.of(declaration),
-                change -> hosts.declare(change, request.preconditions(), id, declaration));
+                change -> hostService.declare(change, request.preconditions(), id, declaration));
     }
 
     @DeleteMapping("/{id}")
@@ -105,11 +106,11 @@ class HostsController {
             @Parameter(description = "Reason, required with `force`.") @RequestParam Optional<String> reason,
             WriteRequest request) {
         if (force) {
-            Force.requireAllowed(reason);
+            SafetyOverride.requireAllowed(reason);
         }
-        return writes.perform(
+        return writeExecutor.execute(
                 request,
                 Optional.empty(),
-                change -> hosts.delete(change, request.preconditions(), id, reason.filter(_ -> force)));
+                change -> hostService.delete(change, request.preconditions(), id, reason.filter(_ -> force)));
     }
 }

@@ -25,72 +25,78 @@ class DiscoveryDeciderTest {
 
     private static final Node SECOND = joined(pod("web-2", "10.1.0.2"));
 
-    private static final FoundNode THIRD = pod("web-3", "10.1.0.3");
+    private static final DiscoveredNode THIRD = pod("web-3", "10.1.0.3");
 
-    private static FoundNode pod(String name, String address) {
-        return new FoundNode(new NodeId(name), new Endpoint(address, 8080), Optional.empty(), Optional.empty(), false);
+    private static DiscoveredNode pod(String name, String address) {
+        return new DiscoveredNode(
+                new NodeId(name), new Endpoint(address, 8080), Optional.empty(), Optional.empty(), false);
     }
 
-    private static FoundNode ending(Node node) {
-        return new FoundNode(node.id(), node.address(), Optional.empty(), Optional.empty(), true);
+    private static DiscoveredNode terminating(Node node) {
+        return new DiscoveredNode(node.id(), node.address(), Optional.empty(), Optional.empty(), true);
     }
 
-    /** The pod as a node that takes traffic while it is healthy. */
-    private static Node joined(FoundNode pod) {
+    /** Returns the pod as a synchronized node, which receives traffic while it is healthy. */
+    private static Node joined(DiscoveredNode pod) {
         return decide(List.of(), List.of(), pod)
                 .put()
                 .getFirst()
-                .withSynchronisedIn(Optional.of(0L))
+                .withSynchronizedIn(Optional.of(0L))
                 .withVersion(new Revision(1));
     }
 
-    private static Changes decide(List<Node> healthy, List<Node> unhealthy, FoundNode... found) {
-        ClusterState.Members members = ClusterState.Members.of(
+    private static Changes decide(List<Node> healthy, List<Node> unhealthy, DiscoveredNode... found) {
+        ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
                 cluster("shop"),
                 Stream.concat(healthy.stream(), unhealthy.stream()).toList(),
                 healthy.stream().map(node -> healthy(node.id().value())).toList(),
                 Optional.empty());
-        return DiscoveryDecider.decide(members, region("eu", "a"), List.of(found));
+        return DiscoveryDecider.decide(clusterSnapshot, region("eu", "a"), List.of(found));
     }
 
     @Test
-    void nobodyThatServesLeavesBeforeAnotherServes() {
-        assertThat(decide(List.of(FIRST, SECOND), List.of()).isNone()).isTrue();
+    void retainsServingNodesUntilReplacementServes() {
+        assertThat(decide(List.of(FIRST, SECOND), List.of()).isEmpty()).isTrue();
 
-        Changes rollout = decide(List.of(FIRST, SECOND), List.of(), ending(FIRST), ending(SECOND), THIRD);
+        Changes rollout = decide(List.of(FIRST, SECOND), List.of(), terminating(FIRST), terminating(SECOND), THIRD);
         assertThat(rollout.delete()).isEmpty();
         assertThat(rollout.put()).extracting(Node::id).containsExactly(THIRD.id());
 
-        assertThat(decide(List.of(FIRST, SECOND, joined(THIRD)), List.of(), ending(FIRST), ending(SECOND), THIRD)
+        assertThat(decide(
+                                List.of(FIRST, SECOND, joined(THIRD)),
+                                List.of(),
+                                terminating(FIRST),
+                                terminating(SECOND),
+                                THIRD)
                         .put())
                 .containsExactlyInAnyOrder(
                         FIRST.withAdminState(AdminState.DRAINING), SECOND.withAdminState(AdminState.DRAINING));
     }
 
     @Test
-    void whoNoLongerAnswersLeavesAlsoWhenNobodyElseServes() {
+    void deletesUnhealthyNodesEvenWithoutReplacement() {
         assertThat(decide(List.of(FIRST), List.of(SECOND)).delete()).containsExactly(SECOND.id());
         assertThat(decide(List.of(), List.of(FIRST, SECOND)).delete())
                 .containsExactlyInAnyOrder(FIRST.id(), SECOND.id());
     }
 
     @Test
-    void aPodWithTwoAddressesIsOneNodeThatStaysWhereItIs() {
-        FoundNode other = pod("web-1", "fd00::1");
+    void dualStackPodMapsToOneStableNode() {
+        DiscoveredNode other = pod("web-1", "fd00::1");
 
         assertThat(decide(List.of(), List.of(), pod("web-1", "10.1.0.1"), other).put())
                 .hasSize(1);
         for (Node known : List.of(FIRST, joined(other))) {
             assertThat(decide(List.of(), List.of(known), pod("web-1", "10.1.0.1"), other)
-                            .isNone())
+                            .isEmpty())
                     .isTrue();
         }
     }
 
     @Test
-    void whoMakesRoomForPodsOfTheirNamesDoSoOneAfterTheOther() {
-        FoundNode first = pod("web-1", "10.1.0.8");
-        FoundNode second = pod("web-2", "10.1.0.9");
+    void replacesSameNamePodsOneAtATime() {
+        DiscoveredNode first = pod("web-1", "10.1.0.8");
+        DiscoveredNode second = pod("web-2", "10.1.0.9");
 
         assertThat(decide(List.of(FIRST, SECOND), List.of(), first, second).delete())
                 .containsExactly(FIRST.id());
@@ -101,7 +107,7 @@ class DiscoveryDeciderTest {
 
     @ParameterizedTest
     @EnumSource(AdminState.class)
-    void aPodOfTheSameNameAtAnotherAddressJoinsAnew(AdminState before) {
+    void recreatesNodeWhenPodAddressChanges(AdminState before) {
         Changes changes = decide(
                 List.of(FIRST.withAdminState(before), SECOND),
                 List.of(),
@@ -112,7 +118,7 @@ class DiscoveryDeciderTest {
         assertThat(changes.put()).singleElement().satisfies(node -> {
             assertThat(node.address().host()).isEqualTo("10.1.0.9");
             assertThat(node.adminState()).isEqualTo(AdminState.ENABLED);
-            assertThat(node.synchronisedIn()).isEmpty();
+            assertThat(node.synchronizedIn()).isEmpty();
             assertThat(node.version()).isEqualTo(Revision.NONE);
         });
     }

@@ -11,19 +11,19 @@ import static org.awaitility.Awaitility.await;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.HeldLease;
-import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.SettableClock;
-import dev.holdfast.region.kubernetes.KubernetesSettings;
-import dev.holdfast.region.kubernetes.Labels;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.kubernetes.KubernetesLabels;
+import dev.holdfast.region.kubernetes.KubernetesSettings;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** EndpointSlices in a Kubernetes API that keeps what it is given, and tells of it. */
+/** Tests discovery against a mock Kubernetes API that stores EndpointSlices and sends watch events. */
 @EnableKubernetesMockClient(crud = true, https = false)
 class DiscoveryTest {
 
@@ -56,13 +56,13 @@ class DiscoveryTest {
 
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(new SettableClock());
 
-    private final Set<ClusterId> refused = ConcurrentHashMap.newKeySet();
+    private final Set<ClusterId> failingClusters = ConcurrentHashMap.newKeySet();
 
-    @SuppressWarnings("NullAway.Init") // By the extension.
+    @SuppressWarnings("NullAway.Init") // Injected by the extension.
     private KubernetesClient client;
 
-    @SuppressWarnings("NullAway.Init") // Before each test.
-    private DiscoveryRunner runner;
+    @SuppressWarnings("NullAway.Init") // Initialized before each test.
+    private DiscoveryReconciler reconciler;
 
     @BeforeEach
     void start() {
@@ -73,19 +73,19 @@ class DiscoveryTest {
             change.put(cluster("other"));
             return change.put(node("by-hand", "shop", "eu", "a"));
         });
-        runner = new DiscoveryRunner(
-                new RefusingStore(store, refused),
+        reconciler = new DiscoveryReconciler(
+                new FailingStore(store, failingClusters),
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
-                new HeldLease(store, "discovery", "me", Duration.ofMinutes(1), System::nanoTime),
-                changed -> List.of(new KubernetesWatch(new RegionId("eu"), client, Optional.empty(), changed)),
+                new RenewingLease(store, "discovery", "me", Duration.ofMinutes(1), System::nanoTime),
+                changed -> List.of(new EndpointSliceWatcher(new RegionId("eu"), client, Optional.empty(), changed)),
                 Duration.ofMillis(200),
                 Thread.ofVirtual().factory());
-        runner.start();
+        reconciler.start();
     }
 
     @AfterEach
     void stop() {
-        runner.stop();
+        reconciler.stop();
     }
 
     private static Endpoint pod(String name, String address, boolean terminating) {
@@ -102,11 +102,11 @@ class DiscoveryTest {
                 .build();
     }
 
-    private void serve(String cluster, Endpoint... pods) {
-        serveIn("web-1", cluster, pods);
+    private void publishEndpoints(String cluster, Endpoint... pods) {
+        publishSlice("web-1", cluster, pods);
     }
 
-    private void serveIn(String slice, String cluster, Endpoint... pods) {
+    private void publishSlice(String slice, String cluster, Endpoint... pods) {
         client.discovery()
                 .v1()
                 .endpointSlices()
@@ -114,7 +114,7 @@ class DiscoveryTest {
                 .resource(new EndpointSliceBuilder()
                         .withNewMetadata()
                         .withName(slice)
-                        .withLabels(Map.of(Labels.NODES_OF, cluster))
+                        .withLabels(Map.of(KubernetesLabels.NODES_OF, cluster))
                         .endMetadata()
                         .withAddressType("IPv4")
                         .withPorts(
@@ -141,66 +141,66 @@ class DiscoveryTest {
     }
 
     @Test
-    void nodesComeMoveFinishAndGoWithTheirPodsAndOthersStay() {
-        serve("shop", pod("web-x1", "10.1.0.1", false), pod("web-x2", "10.1.0.2", false));
+    void nodesFollowPodLifecycleAndDeclaredNodesRemain() {
+        publishEndpoints("shop", pod("web-x1", "10.1.0.1", false), pod("web-x2", "10.1.0.2", false));
         awaitNodes("by-hand", "web-x1", "web-x2");
         Node first = Objects.requireNonNull(nodes().get("web-x1"));
         assertThat(first.address().toString()).isEqualTo("10.1.0.1:8080");
         assertThat(first.zone().value()).isEqualTo("b");
 
-        serve("shop", pod("web-x1", "10.1.0.9", false), pod("web-x2", "10.1.0.2", true));
+        publishEndpoints("shop", pod("web-x1", "10.1.0.9", false), pod("web-x2", "10.1.0.2", true));
         await().untilAsserted(() -> assertThat(nodes().values())
                 .extracting(node -> node.address() + " " + node.adminState())
                 .contains("10.1.0.9:8080 ENABLED", "10.1.0.2:8080 DRAINING"));
 
-        serve("shop", pod("web-x1", "10.1.0.9", false));
+        publishEndpoints("shop", pod("web-x1", "10.1.0.9", false));
         awaitNodes("by-hand", "web-x1");
-        serve("other");
+        publishEndpoints("other");
         awaitNodes("by-hand");
     }
 
     @Test
-    void theLastThatServesStaysWhateverKubernetesSays() {
-        serve("shop", pod("web-x1", "10.1.0.1", false), pod("web-x2", "10.1.0.2", false));
+    void retainsLastServingNodeWhenItsEndpointDisappears() {
+        publishEndpoints("shop", pod("web-x1", "10.1.0.1", false), pod("web-x2", "10.1.0.2", false));
         awaitNodes("by-hand", "web-x1", "web-x2");
         store.change(change -> {
             change.record(entry(EventType.NODE_BECAME_HEALTHY).about(SHOP));
             change.put(healthy("web-x2"));
-            return change.put(change.node(new NodeId("web-x2")).orElseThrow().withSynchronisedIn(Optional.of(0L)));
+            return change.put(change.node(new NodeId("web-x2")).orElseThrow().withSynchronizedIn(Optional.of(0L)));
         });
 
-        serve("shop");
+        publishEndpoints("shop");
 
         awaitNodes("by-hand", "web-x2");
     }
 
     @Test
-    void aClusterWhosePodsCanNotBeStoredKeepsNoOtherFromItsOwn() {
-        // As they are looked at.
+    void storeFailureInOneClusterDoesNotBlockOthers() {
+        // In reconciliation order.
         List<ClusterId> clusters = List.copyOf(store.<ClusterState>read(ClusterStateReplica::readAll)
                 .clusters()
                 .keySet());
-        refused.add(clusters.getFirst());
+        failingClusters.add(clusters.getFirst());
 
-        serveIn("web-1", clusters.getFirst().value(), pod("web-x1", "10.1.0.1", false));
-        serveIn("web-2", clusters.getLast().value(), pod("web-x2", "10.1.0.2", false));
+        publishSlice("web-1", clusters.getFirst().value(), pod("web-x1", "10.1.0.1", false));
+        publishSlice("web-2", clusters.getLast().value(), pod("web-x2", "10.1.0.2", false));
 
         await().until(() -> store.<Optional<Node>>read(view -> view.node(new NodeId("web-x2")))
                 .isPresent());
     }
 
     @Test
-    void aNameThatNoNodeCanHaveIsShortenedAndStaysItsOwn() {
+    void mapsInvalidPodNamesToDistinctNodeIds() {
         String name = "web." + "x".repeat(80);
-        assertThat(Labels.node("web-1")).isEqualTo(new NodeId("web-1"));
-        assertThat(Labels.node(name + "1").value())
+        assertThat(KubernetesLabels.nodeIdForPod("web-1")).isEqualTo(new NodeId("web-1"));
+        assertThat(KubernetesLabels.nodeIdForPod(name + "1").value())
                 .hasSize(63)
-                .isNotEqualTo(Labels.node(name + "2").value());
-        assertThat(Labels.node("10.1.0.1").value()).startsWith("10-1-0-1-");
+                .isNotEqualTo(KubernetesLabels.nodeIdForPod(name + "2").value());
+        assertThat(KubernetesLabels.nodeIdForPod("10.1.0.1").value()).startsWith("10-1-0-1-");
     }
 
     @Test
-    void aRegionIsNamedByItsSettings() {
+    void bindsRegionSettings() {
         var properties = new MapConfigurationPropertySource(
                 Map.of("holdfast.region.kubernetes.regions.eu-1.kubeconfig", "/run/eu/kubeconfig"));
 
@@ -211,11 +211,12 @@ class DiscoveryTest {
         assertThat(settings.regions())
                 .containsExactly(Map.entry(
                         new RegionId("eu-1"),
-                        new KubernetesSettings.Source(Optional.of(new File("/run/eu/kubeconfig")), Optional.empty())));
+                        new KubernetesSettings.ClusterAccess(
+                                Optional.of(new File("/run/eu/kubeconfig")), Optional.empty())));
     }
 
-    /** A store that can't take the pods of some clusters. */
-    private record RefusingStore(ClusterStateStore store, Set<ClusterId> refused) implements ClusterStateStore {
+    /** A store that fails to persist discovered nodes of the given clusters. */
+    private record FailingStore(ClusterStateStore store, Set<ClusterId> failingClusters) implements ClusterStateStore {
 
         @Override
         public <T> T read(Function<? super StateView, ? extends T> query) {
@@ -227,7 +228,8 @@ class DiscoveryTest {
             return store.change(change -> {
                 T done = work.apply(change);
                 if (change.nodes().stream()
-                        .anyMatch(node -> Labels.isDiscovered(node) && refused.contains(node.cluster()))) {
+                        .anyMatch(node ->
+                                KubernetesLabels.isDiscovered(node) && failingClusters.contains(node.cluster()))) {
                     throw new IllegalStateException("refused");
                 }
                 return done;
@@ -235,8 +237,8 @@ class DiscoveryTest {
         }
 
         @Override
-        public <T> T rehearse(Function<? super StateChange, ? extends T> work) {
-            return store.rehearse(work);
+        public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
+            return store.dryRun(work);
         }
 
         @Override
@@ -245,8 +247,8 @@ class DiscoveryTest {
         }
 
         @Override
-        public long contacts() {
-            return store.contacts();
+        public long connectionCount() {
+            return store.connectionCount();
         }
     }
 }

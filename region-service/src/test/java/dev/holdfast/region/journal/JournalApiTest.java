@@ -25,13 +25,13 @@ class JournalApiTest extends ApiTest {
     private Instant beginning = Instant.EPOCH;
 
     @BeforeEach
-    void someHistory() {
+    void recordEvents() {
         clock.advance(Duration.ofMinutes(1));
         start = revision();
         beginning = clock.instant();
         declareShop();
         clock.advance(Duration.ofMinutes(1));
-        done(put("/api/v1/nodes/shop-1/admin-state", "{\"adminState\": \"DRAINING\"}"));
+        expectSuccess(put("/api/v1/nodes/shop-1/admin-state", "{\"adminState\": \"DRAINING\"}"));
     }
 
     @Test
@@ -46,7 +46,7 @@ class JournalApiTest extends ApiTest {
     }
 
     @Test
-    void filters() {
+    void filtersEvents() {
         String from = "from=" + beginning;
         assertThat(types(get("/api/v1/journal?" + from + "&type=REGION_DECLARED&type=NODE_ADMIN_STATE_CHANGED")))
                 .containsExactly("NODE_ADMIN_STATE_CHANGED", "REGION_DECLARED");
@@ -61,20 +61,20 @@ class JournalApiTest extends ApiTest {
     }
 
     @Test
-    void refusesAQueryItCannotRead() {
-        problem(call(HttpMethod.GET, "/api/v1/journal?type=NOTHING"), 400, "malformed-request", "type");
-        problem(call(HttpMethod.GET, "/api/v1/journal?from=yesterday"), 400, "malformed-request", "from");
-        problem(call(HttpMethod.GET, "/api/v1/journal?node=Not-An-Id"), 400, "malformed-request", "node");
-        problem(call(HttpMethod.GET, "/api/v1/journal?actor=\0"), 400, "malformed-request", "actor");
-        problem(call(HttpMethod.GET, "/api/v1/journal/stream?actor=\0"), 400, "malformed-request", "actor");
-        problem(
+    void rejectsMalformedQuery() {
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?type=NOTHING"), 400, "malformed-request", "type");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?from=yesterday"), 400, "malformed-request", "from");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?node=Not-An-Id"), 400, "malformed-request", "node");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?actor=\0"), 400, "malformed-request", "actor");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal/stream?actor=\0"), 400, "malformed-request", "actor");
+        expectProblem(
                 call(HttpMethod.GET, "/api/v1/journal?from=-999999999-01-01T00:00:00Z"),
                 400,
                 "malformed-request",
                 "from");
-        problem(call(HttpMethod.GET, "/api/v1/journal?to=-0001-01-01T00:00:00Z"), 400, "malformed-request", "to");
-        problem(call(HttpMethod.GET, "/api/v1/journal?after=x"), 400, "malformed-request", "after");
-        problem(call(HttpMethod.GET, "/api/v1/journal?limit=1001"), 422, "validation-failed", "limit");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?to=-0001-01-01T00:00:00Z"), 400, "malformed-request", "to");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?after=x"), 400, "malformed-request", "after");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?limit=1001"), 422, "validation-failed", "limit");
     }
 
     private static List<String> types(MvcTestResult result) {

@@ -12,9 +12,9 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class JournalSettingsTest {
 
     @Test
-    void defaultsAreTheDocumentedOnes() {
-        assertThat(bound(Map.of())).isEqualTo(new JournalSettings(Duration.ofSeconds(15), 100, Duration.ofHours(1)));
-        assertThat(bound(Map.of(
+    void bindsDocumentedDefaultsAndOverrides() {
+        assertThat(bind(Map.of())).isEqualTo(new JournalSettings(Duration.ofSeconds(15), 100, Duration.ofHours(1)));
+        assertThat(bind(Map.of(
                         "holdfast.region.journal.heartbeat", "5s",
                         "holdfast.region.journal.max-streams", "7",
                         "holdfast.region.journal.max-stream-duration", "10m")))
@@ -22,14 +22,14 @@ class JournalSettingsTest {
     }
 
     @Test
-    void refusesValuesThatMakeNoSense() {
-        assertThatThrownBy(() -> bound(Map.of("holdfast.region.journal.heartbeat", "0s")))
+    void rejectsInvalidValues() {
+        assertThatThrownBy(() -> bind(Map.of("holdfast.region.journal.heartbeat", "0s")))
                 .hasRootCauseInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> bound(Map.of("holdfast.region.journal.max-streams", "0")))
+        assertThatThrownBy(() -> bind(Map.of("holdfast.region.journal.max-streams", "0")))
                 .hasRootCauseInstanceOf(IllegalArgumentException.class);
     }
 
-    private static JournalSettings bound(Map<String, String> properties) {
+    private static JournalSettings bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties))
                 .bindOrCreate("holdfast.region.journal", JournalSettings.class);
     }

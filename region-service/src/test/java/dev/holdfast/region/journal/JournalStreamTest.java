@@ -7,9 +7,9 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.OnMemoryStore;
-import dev.holdfast.region.SettableClock;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.WithInMemoryStore;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -31,7 +31,7 @@ import org.springframework.test.annotation.DirtiesContext;
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"holdfast.region.journal.heartbeat=100ms", "holdfast.region.journal.max-streams=2"})
-@OnMemoryStore
+@WithInMemoryStore
 @DirtiesContext
 class JournalStreamTest {
 
@@ -44,7 +44,7 @@ class JournalStreamTest {
     private SettableClock clock;
 
     @Autowired
-    private JournalStreams streams;
+    private JournalStreamManager manager;
 
     @LocalServerPort
     private int port;
@@ -52,107 +52,107 @@ class JournalStreamTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
     @AfterEach
-    void hangUp() {
+    void disconnect() {
         client.shutdownNow();
         client.close();
-        await().until(() -> streams.count() == 0);
+        await().until(() -> manager.count() == 0);
     }
 
     @Test
     void sendsEventsAsTheyHappen() throws Exception {
-        List<String> lines = follow("", null);
+        List<String> lines = openStream("", null);
         await().until(() -> lines.contains(":journal"));
-        Revision happened = happens(EventType.REGION_DECLARED, "eu");
+        Revision happened = recordEvent(EventType.REGION_DECLARED, "eu");
         await().until(() -> lines.contains("id:" + happened) && lines.contains("event:journal"));
         assertThat(lines).anyMatch(line -> line.startsWith("data:") && line.contains("\"REGION_DECLARED\""));
         await().until(() -> lines.contains(":alive"));
     }
 
     @Test
-    void resumesBehindTheLastEventSeenAndFilters() throws Exception {
-        Revision first = happens(EventType.REGION_DECLARED, "eu");
-        happens(EventType.REGION_DECLARED, "us");
-        Revision third = happens(EventType.REGION_DELETED, "eu");
-        List<String> lines = follow("?region=eu", first.toString());
+    void resumesAfterLastEventIdAndAppliesFilter() throws Exception {
+        Revision first = recordEvent(EventType.REGION_DECLARED, "eu");
+        recordEvent(EventType.REGION_DECLARED, "us");
+        Revision third = recordEvent(EventType.REGION_DELETED, "eu");
+        List<String> lines = openStream("?region=eu", first.toString());
         await().until(() -> lines.contains("id:" + third));
         assertThat(lines).noneMatch(line -> line.startsWith("data:") && line.contains("\"us\""));
-        List<String> all = follow("?after=" + first, null);
+        List<String> all = openStream("?after=" + first, null);
         await().until(() -> all.stream().filter("event:journal"::equals).count() >= 2);
         assertThat(all).doesNotContain("id:" + first);
     }
 
     @Test
-    void showsThatItLivesAndHowFarItIsWhileItsFilterHidesAllThatHappens() throws Exception {
-        Revision start = happens(EventType.REGION_DECLARED, "eu");
-        List<String> lines = follow("?region=us", start.toString());
+    void heartbeatReportsPositionWhenFilterExcludesAllEvents() throws Exception {
+        Revision start = recordEvent(EventType.REGION_DECLARED, "eu");
+        List<String> lines = openStream("?region=us", start.toString());
 
         await().pollInterval(Duration.ofMillis(2)).until(() -> {
-            // Never is there nothing new for as long as a heartbeat.
-            happens(EventType.REGION_DECLARED, "eu");
+            // New events arrive more often than the heartbeat interval.
+            recordEvent(EventType.REGION_DECLARED, "eu");
             return lines.contains(":alive");
         });
 
-        long told = lines.stream()
+        long lastId = lines.stream()
                 .filter(line -> line.startsWith("id:"))
                 .mapToLong(line -> Long.parseLong(line.substring("id:".length())))
                 .max()
                 .orElseThrow();
-        assertThat(told).isGreaterThan(start.value());
+        assertThat(lastId).isGreaterThan(start.value());
         assertThat(lines).doesNotContain("event:journal");
     }
 
     @Test
-    void saysWhenEventsBetweenHaveBeenPruned() throws Exception {
-        Revision first = happens(EventType.REGION_DECLARED, "eu");
-        happens(EventType.REGION_DECLARED, "us");
+    void sendsGapEventAfterPruning() throws Exception {
+        Revision first = recordEvent(EventType.REGION_DECLARED, "eu");
+        recordEvent(EventType.REGION_DECLARED, "us");
         clock.advance(DAY.multipliedBy(2));
-        Revision newest = happens(EventType.REGION_DELETED, "us");
+        Revision newest = recordEvent(EventType.REGION_DELETED, "us");
         store.prune(DAY, DAY, DAY, DAY);
-        List<String> lines = follow("?after=" + first, null);
+        List<String> lines = openStream("?after=" + first, null);
         await().until(() -> lines.contains("event:gap"));
         assertThat(lines).contains("id:" + newest);
-        Revision next = happens(EventType.REGION_DELETED, "eu");
+        Revision next = recordEvent(EventType.REGION_DELETED, "eu");
         await().until(() -> lines.contains("id:" + next));
     }
 
     @Test
-    void goesOnAfterTheStoreWasAway() throws Exception {
-        List<String> lines = follow("", null);
+    void continuesAfterStoreOutage() throws Exception {
+        List<String> lines = openStream("", null);
         await().until(() -> lines.contains(":journal"));
-        store.goAway();
-        store.comeBack();
-        Revision happened = happens(EventType.REGION_DECLARED, "eu");
+        store.startOutage();
+        store.endOutage();
+        Revision happened = recordEvent(EventType.REGION_DECLARED, "eu");
         await().until(() -> lines.contains("id:" + happened));
     }
 
     @Test
-    void boundsHowManyClientsItServesAndEndsThemOnShutdown() throws Exception {
-        List<String> first = follow("", null);
-        List<String> second = follow("", null);
+    void limitsStreamsAndClosesThemOnShutdown() throws Exception {
+        List<String> first = openStream("", null);
+        List<String> second = openStream("", null);
         await().until(() -> first.contains(":journal") && second.contains(":journal"));
-        assertThat(statusOfAnother()).isEqualTo(429);
-        streams.stop();
+        assertThat(statusOfNewStream()).isEqualTo(429);
+        manager.stop();
         try {
             await().until(() -> first.contains("END") && second.contains("END"));
-            assertThat(statusOfAnother()).isEqualTo(503);
+            assertThat(statusOfNewStream()).isEqualTo(503);
         } finally {
-            streams.start();
+            manager.start();
         }
     }
 
-    private Revision happens(EventType type, String region) {
+    private Revision recordEvent(EventType type, String region) {
         return store.change(change ->
                 change.record(JournalEntry.of(type, "test", "happened").about(new RegionId(region))));
     }
 
-    private int statusOfAnother() throws Exception {
+    private int statusOfNewStream() throws Exception {
         HttpResponse<InputStream> response = client.send(request("", null), HttpResponse.BodyHandlers.ofInputStream());
         response.body().close();
         return response.statusCode();
     }
 
-    /** The lines of a stream as they come, and "END" when it ends. */
-    private List<String> follow(String query, @Nullable String lastEventId) throws Exception {
+    /** Returns a live list of the received lines, followed by "END" when the stream closes. */
+    private List<String> openStream(String query, @Nullable String lastEventId) throws Exception {
         List<String> lines = new CopyOnWriteArrayList<>();
         HttpResponse<Stream<String>> response =
                 client.send(request(query, lastEventId), HttpResponse.BodyHandlers.ofLines());

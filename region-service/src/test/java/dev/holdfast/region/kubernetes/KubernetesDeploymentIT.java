@@ -46,27 +46,27 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 
-/** The whole service with the real API of Kubernetes, whose pods run as soon as they are made, and are healthy. */
-@ExtendWith(ControlPlaneCondition.class)
+/** Runs the whole service against a real Kubernetes API. Simulated pods start immediately and are healthy. */
+@ExtendWith(KubernetesAvailableCondition.class)
 @DirtiesContext
 @TestPropertySource(
         properties = {"holdfast.region.deployments.interval=100ms", "holdfast.region.kubernetes.interval=100ms"})
 @Tag("system")
 class KubernetesDeploymentIT extends ApiTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final ClusterId SHOP = new ClusterId("shop");
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // Before everything.
+    @SuppressWarnings("NullAway.Init") // Injected before all tests.
     static Path directory;
 
-    private static @Nullable ControlPlane kubernetes;
+    private static @Nullable KubernetesControlPlane kubernetes;
 
     @DynamicPropertySource
     static void start(DynamicPropertyRegistry registry) throws IOException, GeneralSecurityException {
-        ControlPlane started = ControlPlane.start(directory);
+        KubernetesControlPlane started = KubernetesControlPlane.start(directory);
         kubernetes = started;
         registry.add("holdfast.region.kubernetes.regions.eu.kubeconfig", started::kubeconfig);
     }
@@ -76,27 +76,31 @@ class KubernetesDeploymentIT extends ApiTest {
         kubernetes().close();
     }
 
-    private static ControlPlane kubernetes() {
+    private static KubernetesControlPlane kubernetes() {
         return Objects.requireNonNull(kubernetes);
     }
 
     @BeforeEach
     void declare() {
-        done(put("/api/v1/regions/eu", EU));
-        done(put("/api/v1/clusters/shop", """
+        expectSuccess(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/clusters/shop", """
                 {"check": {"path": "/health"}, "drainTimeout": "3s"}"""));
         declare(2, "");
         awaitPods();
     }
 
-    /** @param more members of the region besides these, each with a comma before it */
-    private void declare(int nodes, String more) {
-        done(put("/api/v1/applications/shop", """
-                {"regions": {"eu": {"nodes": %d, "environment": {"CURRENCY": "EUR"}, "resources": {"cpu": "250m"}%s}}}""".formatted(nodes, more)));
+    /**
+     * Declares the application.
+     *
+     * @param extraFields additional JSON fields for the region, each preceded by a comma
+     */
+    private void declare(int nodes, String extraFields) {
+        expectSuccess(put("/api/v1/applications/shop", """
+                {"regions": {"eu": {"nodes": %d, "environment": {"CURRENCY": "EUR"}, "resources": {"cpu": "250m"}%s}}}""".formatted(nodes, extraFields)));
     }
 
     private void deploy(String release) {
-        done(call(HttpMethod.POST, "/api/v1/deployments")
+        expectSuccess(call(HttpMethod.POST, "/api/v1/deployments")
                 .contentType(MediaType.APPLICATION_JSON)
                 .content("{\"application\": \"shop\", \"release\": " + release + "}"));
     }
@@ -106,29 +110,31 @@ class KubernetesDeploymentIT extends ApiTest {
                 {"version": "%s", "container": {"image": "registry.example/shop:%s", "port": 8080, "memory": "64Mi"}}""".formatted(version, version);
     }
 
-    /** Lets everything that has been made run and be found well, until {@code names} are the only Deployments,
-     * all serve, and nothing is being deployed any more. */
+    /**
+     * Runs all pods and marks them healthy until {@code names} are the only Deployments, all pods serve, and no
+     * deployment is in progress.
+     */
     private void awaitPods(String... names) {
-        // A node may go before it is judged.
-        var patient = await().atMost(PATIENCE).ignoreException(NoSuchElementException.class);
-        patient.pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
+        // A node can be deleted before its verdict is recorded.
+        var waiter = await().atMost(TIMEOUT).ignoreException(NoSuchElementException.class);
+        waiter.pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
             kubernetes().runPods();
-            nodes().forEach(this::isWell);
+            nodes().forEach(this::markHealthy);
             assertThat(deployments())
                     .extracting(deployment -> deployment.getMetadata().getName())
                     .containsExactlyInAnyOrder(names);
-            assertThat(sets()).extracting(PodSet::name).containsExactlyInAnyOrder(names);
+            assertThat(podSets()).extracting(PodSet::name).containsExactlyInAnyOrder(names);
             assertThat(nodes())
-                    .hasSize(sets().stream().mapToInt(PodSet::replicas).sum());
+                    .hasSize(podSets().stream().mapToInt(PodSet::replicas).sum());
             assertThat(nodes()).allMatch(node -> node.weight() == 100);
             assertThat(body(get("/api/v1/deployments?application=shop"))).doesNotContain("RUNNING");
         });
     }
 
-    private void isWell(Node node) {
+    private void markHealthy(Node node) {
         if (store.read(view -> view.health(node.id())).isEmpty()) {
-            judge(node.id().value(), HealthStatus.HEALTHY, 0);
-            synchronise(node.id().value(), 0);
+            setVerdict(node.id().value(), HealthStatus.HEALTHY, 0);
+            markSynchronized(node.id().value(), 0);
         }
     }
 
@@ -136,7 +142,7 @@ class KubernetesDeploymentIT extends ApiTest {
         return store.read(view -> view.nodesOf(SHOP));
     }
 
-    private List<PodSet> sets() {
+    private List<PodSet> podSets() {
         return store.read(view -> view.workloads().podSets());
     }
 
@@ -158,7 +164,7 @@ class KubernetesDeploymentIT extends ApiTest {
     }
 
     @Test
-    void releasesFollowOneAnotherAndNothingIsLeftBehind() {
+    void successiveReleasesLeaveNoObjectsBehind() {
         deploy(image("1"));
         awaitPods("shop-1");
         Deployment first = deployments().getFirst();
@@ -189,23 +195,23 @@ class KubernetesDeploymentIT extends ApiTest {
 
         deploy(image("2"));
         awaitPods("shop-2");
-        await("Kubernetes deletes what was there for the former release")
-                .atMost(PATIENCE)
+        await("Kubernetes garbage-collects the objects of the previous release")
+                .atMost(TIMEOUT)
                 .until(() -> client.services()
                                 .inNamespace("default")
                                 .withName("shop-1-nodes")
                                 .get()
                         == null);
 
-        done(delete("/api/v1/applications/shop"));
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        expectSuccess(delete("/api/v1/applications/shop"));
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(deployments()).isEmpty();
-            assertThat(sets()).isEmpty();
+            assertThat(podSets()).isEmpty();
         });
     }
 
     @Test
-    void fewerAndMoreAreBroughtAboutAndThoseThatGetNoRequestsGoFirst() {
+    void scalesUpAndRemovesDrainedPodsFirstOnScaleDown() {
         deploy(image("1"));
         awaitPods("shop-1");
         declare(4, "");
@@ -214,17 +220,17 @@ class KubernetesDeploymentIT extends ApiTest {
         assertThat(four).hasSize(4);
 
         declare(3, "");
-        await().until(() -> sets().getFirst().replicas() == 3);
-        Set<String> leaving = nodes().stream()
+        await().until(() -> podSets().getFirst().replicas() == 3);
+        Set<String> draining = nodes().stream()
                 .filter(node -> node.adminState() == AdminState.DRAINING)
                 .map(node -> node.id().value())
                 .collect(Collectors.toSet());
         awaitPods("shop-1");
-        assertThat(pods()).hasSize(3).isSubsetOf(four).doesNotContainAnyElementsOf(leaving);
+        assertThat(pods()).hasSize(3).isSubsetOf(four).doesNotContainAnyElementsOf(draining);
     }
 
     @Test
-    void kubernetesHasTheNumberFollowTheLoadAndTheNextReleaseBeginsWithAsMany() {
+    void nextReleaseStartsWithAutoscaledReplicaCount() {
         declare(2, ", \"scaling\": {\"min\": 2, \"max\": 6, \"cpu\": 50}");
         deploy(image("1"));
         awaitPods("shop-1");
@@ -238,26 +244,27 @@ class KubernetesDeploymentIT extends ApiTest {
                 != null);
 
         client.apps().deployments().inNamespace("default").withName("shop-1").scale(5);
-        await().until(() -> sets().getFirst().replicas() == 5);
+        await().until(() -> podSets().getFirst().replicas() == 5);
         awaitPods("shop-1");
         assertThat(pods()).hasSize(5);
 
-        done(put("/api/v1/regions/us", EU));
-        done(call(HttpMethod.POST, "/api/v1/regions/us/evacuations")
+        expectSuccess(put("/api/v1/regions/us", EU));
+        expectSuccess(call(HttpMethod.POST, "/api/v1/regions/us/evacuations")
                 .contentType(MediaType.APPLICATION_JSON)
                 .content("{}"));
-        await("none ends while the traffic of another region comes").until(() -> fewest() == 5);
-        done(call(HttpMethod.POST, "/api/v1/evacuations/us-1/abort")
+        await("scale-down is blocked while another region is being evacuated")
+                .until(() -> autoscalerMinReplicas() == 5);
+        expectSuccess(call(HttpMethod.POST, "/api/v1/evacuations/us-1/abort")
                 .contentType(MediaType.APPLICATION_JSON)
                 .content("{}"));
-        await().until(() -> fewest() == 2);
+        await().until(() -> autoscalerMinReplicas() == 2);
 
         deploy(image("2"));
         awaitPods("shop-2");
         assertThat(pods()).hasSize(5);
     }
 
-    private static int fewest() {
+    private static int autoscalerMinReplicas() {
         return kubernetes()
                 .client()
                 .autoscaling()
@@ -271,11 +278,12 @@ class KubernetesDeploymentIT extends ApiTest {
     }
 
     @Test
-    void aChartIsARelease() throws Exception {
-        Path made = Files.createDirectory(directory.resolve("charts"));
-        Helm madeChart = Helm.create().withName("shop").withDir(made).call();
-        madeChart.packageIt().withDestination(made).call();
-        byte[] archive = Files.readAllBytes(made.resolve("shop-0.1.0.tgz"));
+    void deploysHelmChart() throws Exception {
+        Path chartDirectory = Files.createDirectory(directory.resolve("charts"));
+        Helm createdChart =
+                Helm.create().withName("shop").withDir(chartDirectory).call();
+        createdChart.packageIt().withDestination(chartDirectory).call();
+        byte[] archive = Files.readAllBytes(chartDirectory.resolve("shop-0.1.0.tgz"));
         HttpServer files = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         files.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, archive.length);
@@ -293,7 +301,7 @@ class KubernetesDeploymentIT extends ApiTest {
             deploy(chart.formatted("1", port, digest, ""));
             awaitPods("shop-1");
 
-            // With the name of what the first release has, it can't have any of its own.
+            // The second release reuses the object names of the first, so its objects cannot be created.
             deploy(chart.formatted("2", port, digest, "shop-1"));
             await().during(Duration.ofSeconds(2))
                     .until(() -> deployments().size() == 1
@@ -302,8 +310,8 @@ class KubernetesDeploymentIT extends ApiTest {
                                             .getFirst()
                                             .getMetadata()
                                             .getLabels()
-                                            .get(Labels.RELEASE)));
-            done(call(HttpMethod.POST, "/api/v1/deployments/shop-2/abort")
+                                            .get(KubernetesLabels.RELEASE)));
+            expectSuccess(call(HttpMethod.POST, "/api/v1/deployments/shop-2/abort")
                     .contentType(MediaType.APPLICATION_JSON)
                     .content("{}"));
             awaitPods("shop-1");
@@ -329,7 +337,7 @@ class KubernetesDeploymentIT extends ApiTest {
     }
 
     @Test
-    void whatOthersHaveMadeIsLeftAlone() {
+    void doesNotModifyUnmanagedObjects() {
         var services = kubernetes().client().services().inNamespace("default");
         var other = services.resource(new ServiceBuilder()
                 .withNewMetadata()
@@ -354,7 +362,7 @@ class KubernetesDeploymentIT extends ApiTest {
     }
 
     @Test
-    void aReleaseHasToFitWhereItsApplicationRuns() {
+    void rejectsInvalidRelease() {
         String artifact = """
                 {"version": "1", "artifact": {"url": "http://files.example/shop", "sha256": "%s"}}""".formatted("a".repeat(64));
         Stream.of(
@@ -362,13 +370,13 @@ class KubernetesDeploymentIT extends ApiTest {
                         artifact,
                         image("1").replace("8080", "0"),
                         image("1").replace("64Mi", "much"))
-                .forEach(release -> problem(
+                .forEach(release -> expectProblem(
                         call(HttpMethod.POST, "/api/v1/deployments")
                                 .contentType(MediaType.APPLICATION_JSON)
                                 .content("{\"application\": \"shop\", \"release\": " + release + "}"),
                         422,
                         "validation-failed",
                         null));
-        assertThat(sets()).isEmpty();
+        assertThat(podSets()).isEmpty();
     }
 }

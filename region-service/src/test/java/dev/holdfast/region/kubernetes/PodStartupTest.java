@@ -2,14 +2,14 @@ package dev.holdfast.region.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.region.OnMemoryStore;
+import dev.holdfast.region.WithInMemoryStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.annotation.DirtiesContext;
 
-@OnMemoryStore
+@WithInMemoryStore
 @DirtiesContext
 @SpringBootTest(
         properties = {

@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** Tests discovery and ConfigMap import against a real API server, with only the documented permissions. */
 @Tag("system")
-@ExtendWith(ControlPlaneCondition.class)
+@ExtendWith(KubernetesAvailableCondition.class)
 class SpringCloudKubernetesIT {
 
     /** The Service is named {@code localhost} so that its name resolves without a cluster DNS server. */
@@ -56,7 +56,7 @@ class SpringCloudKubernetesIT {
 
     @Test
     void discoverySurvivesApiServerOutagesAndConfigMapImportFailsFast(@TempDir Path directory) throws Exception {
-        try (ControlPlane cluster = ControlPlane.start(directory)) {
+        try (KubernetesControlPlane cluster = KubernetesControlPlane.start(directory)) {
             cluster.client().resourceList(RESOURCES).create();
             publish(cluster, "{ip: 10.9.0.1}");
             cluster.killApiServer();
@@ -89,7 +89,8 @@ class SpringCloudKubernetesIT {
         assertThatThrownBy(() -> importPort("other")).hasStackTraceContaining("forbidden");
     }
 
-    private static void verifyUpdatesAcrossAnOutage(ControlPlane cluster, ServiceDirectory services) throws Exception {
+    private static void verifyUpdatesAcrossAnOutage(KubernetesControlPlane cluster, ServiceDirectory services)
+            throws Exception {
         publish(cluster, "{ip: 10.9.0.1}, {ip: 10.9.0.2}");
         awaitHosts(services, hosts -> hosts.containsExactly("10.9.0.1", "10.9.0.2"));
 
@@ -103,7 +104,7 @@ class SpringCloudKubernetesIT {
         awaitHosts(services, hosts -> hosts.isEmpty());
     }
 
-    private static void publish(ControlPlane cluster, String readyAddresses) {
+    private static void publish(KubernetesControlPlane cluster, String readyAddresses) {
         String endpoints = """
                 apiVersion: v1
                 kind: Endpoints

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each region could serve 300 requests a second. Users ask 200 times in eu, and 100 times in us. */
+/** Each region can serve 300 requests per second. The load is 200 in eu and 100 in us. */
 class RegionLoadsTest {
 
     private static final ClusterId SHOP = new ClusterId("shop");
@@ -32,9 +32,7 @@ class RegionLoadsTest {
     private static final RegionId US = new RegionId("us");
 
     private static RegionLoads loads(RegionPolicy policy, String... serving) {
-        ClusterSettings settings = cluster("shop")
-                .settings()
-                .change()
+        ClusterSettings settings = cluster("shop").settings().toBuilder()
                 .balancing(Balancing.DEFAULT.with(new RegionPreference(policy, List.of(EU, US, AP), Map.of())))
                 .limits(new Limits(
                         Optional.empty(),
@@ -45,45 +43,46 @@ class RegionLoadsTest {
                         Optional.of(300)))
                 .build();
         List<Node> nodes = Stream.of(serving)
-                .map(region -> node(region, "shop", region, "a").withSynchronisedIn(Optional.of(0L)))
+                .map(region -> node(region, "shop", region, "a").withSynchronizedIn(Optional.of(0L)))
                 .toList();
-        ClusterState.Members members = ClusterState.Members.of(
+        ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
                 new Cluster(SHOP, settings, Revision.NONE),
                 nodes,
                 nodes.stream().map(node -> healthy(node.id().value())).toList(),
                 Optional.empty());
         return RegionLoads.of(
-                new ClusterState(Revision.NONE, List.of(), Map.of(SHOP, members)),
-                new Traffic(Map.of(SHOP, Map.of(EU, rate(200), US, rate(100))), Map.of(), Traffic.Told.ALL));
+                new ClusterState(Revision.NONE, List.of(), Map.of(SHOP, clusterSnapshot)),
+                new TrafficRates(
+                        Map.of(SHOP, Map.of(EU, rate(200), US, rate(100))), Map.of(), TrafficRates.Coverage.COMPLETE));
     }
 
-    private static Rate rate(double perSecond) {
-        return new Rate(perSecond, 0, Duration.ZERO);
+    private static ResponseRate rate(double perSecond) {
+        return new ResponseRate(perSecond, 0, Duration.ZERO);
     }
 
     @Test
-    void whereTheOrderSaysWhoGetsWhatLeavesThatRegionAloneHasToTakeIt() {
-        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu", "us").utilisationWithout(EU, 1))
+    void priorityPolicyShiftsAllTrafficToNextRegion() {
+        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu", "us").utilizationAfterShift(EU, 1))
                 .containsEntry(SHOP, 100);
-        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu", "us").utilisationWithout(EU, 0.5))
+        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu", "us").utilizationAfterShift(EU, 0.5))
                 .containsEntry(SHOP, 67);
-        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu").utilisationWithout(EU, 1))
+        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu").utilizationAfterShift(EU, 1))
                 .containsEntry(SHOP, 67);
     }
 
     @Test
-    void whoHasNothingToMoveNeedsNoRoom() {
-        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu", "us").utilisationWithout(AP, 1))
+    void omitsClusterWithoutTrafficToShift() {
+        assertThat(loads(RegionPolicy.PRIORITY, "ap", "eu", "us").utilizationAfterShift(AP, 1))
                 .isEmpty();
     }
 
     @Test
-    void whereNobodyCanTellAllOthersTakeItTogether() {
-        assertThat(loads(RegionPolicy.WEIGHTED, "ap", "eu", "us").utilisationWithout(EU, 1))
+    void otherPoliciesSpreadTrafficOverAllOtherRegions() {
+        assertThat(loads(RegionPolicy.WEIGHTED, "ap", "eu", "us").utilizationAfterShift(EU, 1))
                 .containsEntry(SHOP, 50);
-        assertThat(loads(RegionPolicy.LATENCY, "ap", "eu", "us").utilisationWithout(EU, 1))
+        assertThat(loads(RegionPolicy.LATENCY, "ap", "eu", "us").utilizationAfterShift(EU, 1))
                 .containsEntry(SHOP, 50);
-        assertThat(loads(RegionPolicy.OWN, "ap", "eu", "us").utilisationWithout(EU, 1))
+        assertThat(loads(RegionPolicy.LOCAL, "ap", "eu", "us").utilizationAfterShift(EU, 1))
                 .containsEntry(SHOP, 50);
     }
 }

@@ -34,7 +34,7 @@ class MergePatchTest {
                 "[1,2]                         | {\"a\":\"b\",\"c\":null}              | {\"a\":\"b\"}",
                 "{}                            | {\"a\":{\"bb\":{\"ccc\":null}}}       | {\"a\":{\"bb\":{}}}"
             })
-    void mergesAsTheStandardSays(String target, String patch, String result) {
+    void matchesRfc7396Examples(String target, String patch, String result) {
         JsonNode before = JSON.readTree(target);
         assertThat(MergePatch.apply(before, JSON.readTree(patch))).isEqualTo(JSON.readTree(result));
         assertThat(before).isEqualTo(JSON.readTree(target));

@@ -18,11 +18,11 @@ class GatewayDiscoveryTest {
     private static final NodeId NODE = new NodeId("shop-1");
 
     private final Map<String, GatewayTrafficApi> gateways = new HashMap<>();
-    private final GatewayDesk poller = new GatewayDesk(() -> gateways, Runnable::run);
+    private final NodeTrafficPoller poller = new NodeTrafficPoller(() -> gateways, Runnable::run);
 
     private Set<NodeId> drained() {
-        poller.ask(List.of(SHOP));
-        return poller.drained(SHOP, List.of(NODE));
+        poller.poll(List.of(SHOP));
+        return poller.drainedNodes(SHOP, List.of(NODE));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.holdfast.region.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
@@ -12,9 +13,8 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.safety.Objection.BrokenRule;
-import dev.holdfast.region.safety.Objection.ClustersLeftWithoutNodes;
-import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.region.safety.SafetyViolation.ClustersLeftWithoutNodes;
+import dev.holdfast.region.safety.SafetyViolation.RuleViolation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,8 +42,8 @@ class SafetyDeciderTest {
             .map(RoutingControlId::new)
             .toList();
 
-    /** What was turned, and how; written without the code under test. */
-    private record World(Map<RoutingControlId, RoutingControl> recorded, Instant now) {
+    /** A model of the control states that is independent of the code under test. */
+    private record ReferenceModel(Map<RoutingControlId, RoutingControl> recorded, Instant now) {
 
         boolean isOff(String control) {
             RoutingControl known = recorded.get(new RoutingControlId(control));
@@ -58,46 +58,48 @@ class SafetyDeciderTest {
             return rule.controls().stream().filter(this::isOn).count();
         }
 
-        World after(Map<RoutingControlId, ControlState> turned) {
+        ReferenceModel after(Map<RoutingControlId, ControlState> changed) {
             Map<RoutingControlId, RoutingControl> next = new HashMap<>(recorded);
-            turned.forEach((id, state) ->
+            changed.forEach((id, state) ->
                     next.put(id, new RoutingControl(id, state, now, "me", Optional.empty(), new Revision(1))));
-            return new World(next, now.plusSeconds(1));
+            return new ReferenceModel(next, now.plusSeconds(1));
         }
 
-        Map<RoutingControlId, ControlState> changesIn(Map<RoutingControlId, ControlState> wanted) {
-            Map<RoutingControlId, ControlState> changes = new HashMap<>(wanted);
-            changes.entrySet().removeIf(its -> isOff(its.getKey().value()) == (its.getValue() == ControlState.OFF));
+        Map<RoutingControlId, ControlState> changesIn(Map<RoutingControlId, ControlState> desired) {
+            Map<RoutingControlId, ControlState> changes = new HashMap<>(desired);
+            changes.entrySet()
+                    .removeIf(entry -> isOff(entry.getKey().value()) == (entry.getValue() == ControlState.OFF));
             return changes;
         }
 
-        ControlSnapshot snapshot(List<SafetyRule> rules) {
-            return new ControlSnapshot(now, REGIONS, List.copyOf(recorded.values()), rules, List.of());
+        RoutingControlSnapshot snapshot(List<SafetyRule> rules) {
+            return new RoutingControlSnapshot(now, REGIONS, List.copyOf(recorded.values()), rules, List.of());
         }
     }
 
     @Property(tries = 500)
-    void whateverIsAskedForNoRuleIsEverBroken(
+    void acceptedChangesNeverViolateRules(
             @ForAll("rules") List<SafetyRule> rules,
-            @ForAll("changes") List<Map<RoutingControlId, ControlState>> asked) {
-        World world = new World(Map.of(), Instant.EPOCH);
-        for (Map<RoutingControlId, ControlState> wanted : asked) {
-            Map<RoutingControlId, ControlState> turned = world.changesIn(wanted);
-            World before = world;
-            World after = before.after(turned);
-            if (turned.isEmpty()
-                    || !SafetyDecider.objections(before.snapshot(rules), turned).isEmpty()) {
+            @ForAll("changes") List<Map<RoutingControlId, ControlState>> requests) {
+        ReferenceModel referenceModel = new ReferenceModel(Map.of(), Instant.EPOCH);
+        for (Map<RoutingControlId, ControlState> desired : requests) {
+            Map<RoutingControlId, ControlState> changed = referenceModel.changesIn(desired);
+            ReferenceModel before = referenceModel;
+            ReferenceModel after = before.after(changed);
+            if (changed.isEmpty()
+                    || !SafetyDecider.findViolations(before.snapshot(rules), changed)
+                            .isEmpty()) {
                 continue;
             }
-            world = after;
+            referenceModel = after;
             assertThat(REGIONS).anyMatch(region -> after.isOn(RoutingControlId.of(region)));
             assertThat(rules).allSatisfy(rule -> {
                 long least = Math.min(rule.atLeast().orElse(0), before.on(rule));
                 assertThat(after.on(rule)).isGreaterThanOrEqualTo(least);
-                if (turned.keySet().stream().anyMatch(control -> isWatched(control, rule))) {
+                if (changed.keySet().stream().anyMatch(control -> isCoveredBy(control, rule))) {
                     assertThat(rule.masterSwitch()).isNotEqualTo(Optional.of(ControlState.OFF));
                     assertThat(before.recorded().values())
-                            .filteredOn(control -> isWatched(control.id(), rule))
+                            .filteredOn(control -> isCoveredBy(control.id(), rule))
                             .allMatch(control ->
                                     !control.changedAt().plus(rule.waitPeriod()).isAfter(before.now()));
                 }
@@ -105,49 +107,51 @@ class SafetyDeciderTest {
         }
     }
 
-    private static boolean isWatched(RoutingControlId control, SafetyRule rule) {
+    private static boolean isCoveredBy(RoutingControlId control, SafetyRule rule) {
         return rule.controls().stream()
-                .anyMatch(its -> its.equals(control) || its.value().startsWith(control.value() + "/"));
+                .anyMatch(entry -> entry.equals(control) || entry.value().startsWith(control.value() + "/"));
     }
 
     @Property(tries = 500)
-    void oneRegionStaysOnEvenWhenEveryRuleIsOverridden(
+    void oneRegionStaysOnWhenAllRulesAreOverridden(
             @ForAll("rules") List<SafetyRule> rules,
-            @ForAll("changes") List<Map<RoutingControlId, ControlState>> asked) {
-        World world = new World(Map.of(), Instant.EPOCH);
-        for (Map<RoutingControlId, ControlState> wanted : asked) {
-            Map<RoutingControlId, ControlState> turned = world.changesIn(wanted);
-            boolean allowed = SafetyDecider.objections(world.snapshot(rules), turned).stream()
-                    .allMatch(objection -> objection instanceof BrokenRule broken && broken.canBeOverridden());
-            world = allowed ? world.after(turned) : world;
-            World now = world;
+            @ForAll("changes") List<Map<RoutingControlId, ControlState>> requests) {
+        ReferenceModel referenceModel = new ReferenceModel(Map.of(), Instant.EPOCH);
+        for (Map<RoutingControlId, ControlState> desired : requests) {
+            Map<RoutingControlId, ControlState> changed = referenceModel.changesIn(desired);
+            boolean allowed = SafetyDecider.findViolations(referenceModel.snapshot(rules), changed).stream()
+                    .allMatch(violation -> violation instanceof RuleViolation broken && broken.canBeOverridden());
+            referenceModel = allowed ? referenceModel.after(changed) : referenceModel;
+            ReferenceModel now = referenceModel;
             assertThat(REGIONS).anyMatch(region -> now.isOn(RoutingControlId.of(region)));
         }
     }
 
     @Test
-    void turningARegionOnIsAllowedWhileTooFewAreOn() {
+    void allowsTurningRegionOnWhileBelowMinimum() {
         SafetyRule all = rule(Optional.of(3), Optional.empty(), Duration.ZERO, "ap", "eu", "us");
-        World world = new World(Map.of(), Instant.EPOCH)
+        ReferenceModel referenceModel = new ReferenceModel(Map.of(), Instant.EPOCH)
                 .after(Map.of(CONTROLS.get(0), ControlState.OFF, CONTROLS.get(1), ControlState.OFF));
-        assertThat(SafetyDecider.objections(world.snapshot(List.of(all)), Map.of(CONTROLS.get(0), ControlState.ON)))
+        assertThat(SafetyDecider.findViolations(
+                        referenceModel.snapshot(List.of(all)), Map.of(CONTROLS.get(0), ControlState.ON)))
                 .isEmpty();
     }
 
     @Test
-    void aClusterMustNotLoseItsLastNodeInServiceAndOneWithoutAnyIsNoObstacle() {
-        ClusterState.Members everywhere = members("everywhere", true, "eu", "us");
-        ClusterState.Members here = members("here", true, "eu");
-        ClusterState.Members down = members("down", false, "eu");
-        List<ClusterState.Members> clusters = List.of(everywhere, here, down);
-        ControlSnapshot snapshot = new ControlSnapshot(Instant.EPOCH, REGIONS, List.of(), List.of(), clusters);
+    void protectsLastServingNodeAndIgnoresClustersThatAreDown() {
+        ClusterState.ClusterSnapshot everywhere = clusterSnapshot("everywhere", true, "eu", "us");
+        ClusterState.ClusterSnapshot here = clusterSnapshot("here", true, "eu");
+        ClusterState.ClusterSnapshot down = clusterSnapshot("down", false, "eu");
+        List<ClusterState.ClusterSnapshot> clusters = List.of(everywhere, here, down);
+        RoutingControlSnapshot snapshot =
+                new RoutingControlSnapshot(Instant.EPOCH, REGIONS, List.of(), List.of(), clusters);
 
-        assertThat(SafetyDecider.objections(snapshot, Map.of(new RoutingControlId("eu"), ControlState.OFF)))
+        assertThat(SafetyDecider.findViolations(snapshot, Map.of(new RoutingControlId("eu"), ControlState.OFF)))
                 .containsExactly(
                         new ClustersLeftWithoutNodes(new RoutingControlId("eu"), List.of(new ClusterId("here"))));
-        assertThat(SafetyDecider.objections(snapshot, Map.of(new RoutingControlId("us"), ControlState.OFF)))
+        assertThat(SafetyDecider.findViolations(snapshot, Map.of(new RoutingControlId("us"), ControlState.OFF)))
                 .isEmpty();
-        assertThat(SafetyDecider.objections(
+        assertThat(SafetyDecider.findViolations(
                         snapshot,
                         Map.of(
                                 new RoutingControlId("eu/everywhere"), ControlState.OFF,
@@ -156,12 +160,12 @@ class SafetyDeciderTest {
                         new RoutingControlId("eu/everywhere"), List.of(new ClusterId("everywhere"))));
     }
 
-    private static ClusterState.Members members(String cluster, boolean healthy, String... regions) {
+    private static ClusterState.ClusterSnapshot clusterSnapshot(String cluster, boolean healthy, String... regions) {
         List<Node> nodes = Arrays.stream(regions)
                 .map(region -> StoreFixtures.node(cluster + "-" + region, cluster, region, "a")
-                        .withSynchronisedIn(Optional.of(0L)))
+                        .withSynchronizedIn(Optional.of(0L)))
                 .toList();
-        return ClusterState.Members.of(
+        return ClusterState.ClusterSnapshot.of(
                 StoreFixtures.cluster(cluster),
                 nodes,
                 healthy
@@ -193,8 +197,8 @@ class SafetyDeciderTest {
                 Arbitraries.of(ControlState.class).optional(0.3);
         Arbitrary<Duration> waitPeriod = Arbitraries.integers().between(0, 3).map(Duration::ofSeconds);
         return Combinators.combine(controls, atLeast, masterSwitch, waitPeriod)
-                .as((its, least, master, wait) -> new SafetyRule(
-                        new SafetyRuleId("rule"), List.copyOf(its), least, master, wait, new Revision(1)))
+                .as((entry, least, master, wait) -> new SafetyRule(
+                        new SafetyRuleId("rule"), List.copyOf(entry), least, master, wait, new Revision(1)))
                 .list()
                 .ofMaxSize(2)
                 .map(ArrayList::new);

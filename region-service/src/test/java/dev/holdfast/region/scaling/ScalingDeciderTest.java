@@ -19,8 +19,8 @@ class ScalingDeciderTest {
     private static final Scaling RATE =
             new Scaling(2, 20, Optional.of(100), Optional.empty(), Optional.empty(), Duration.ofMinutes(5));
 
-    /** New instances are ready after ten seconds, and share what comes. */
-    private static final class World {
+    /** New instances become ready after ten seconds and share the load evenly. */
+    private static final class Simulation {
 
         private final ScalingDecider decider = new ScalingDecider();
         private final Scaling scaling;
@@ -28,11 +28,11 @@ class ScalingDeciderTest {
         private Instant since = Instant.EPOCH;
         private int nodes;
         private int changes;
-        private boolean receives = true;
-        private boolean allTell = true;
+        private boolean receivesFullTraffic = true;
+        private boolean allGatewaysReport = true;
         private int broken;
 
-        World(Scaling scaling, int nodes) {
+        Simulation(Scaling scaling, int nodes) {
             this.scaling = scaling;
             this.nodes = nodes;
         }
@@ -44,17 +44,17 @@ class ScalingDeciderTest {
                 double load = rate.applyAsDouble(i);
                 int next = decider.decide(
                                 scaling,
-                                new ScalingSituation(
+                                new ScalingInputs(
                                         now,
                                         nodes,
                                         (ready ? nodes : nodes - 1) - broken,
                                         since,
                                         load,
-                                        allTell,
+                                        allGatewaysReport,
                                         1,
                                         Duration.ofMillis((long) (load / nodes)),
                                         OptionalDouble.empty(),
-                                        receives))
+                                        receivesFullTraffic))
                         .nodes();
                 assertThat(next).isBetween(scaling.min(), scaling.max());
                 if (next != nodes) {
@@ -67,74 +67,76 @@ class ScalingDeciderTest {
     }
 
     @Test
-    void followsTheLoadUpAtOnceAndDownWhenFewerHaveBeenEnoughForLong() {
-        World world = new World(RATE, 4);
-        world.run(30, _ -> 400);
-        assertThat(world.changes).isZero();
-        world.run(14, _ -> 1000);
-        assertThat(world.nodes).isEqualTo(8);
-        world.run(20, _ -> 1000);
-        assertThat(world.nodes).isEqualTo(10);
-        world.run(299, _ -> 300);
-        assertThat(world.nodes).isEqualTo(10);
-        world.run(5, _ -> 300);
-        assertThat(world.nodes).isEqualTo(3);
-        world.run(1000, _ -> 0);
-        assertThat(world.nodes).isEqualTo(2);
+    void scalesUpImmediatelyAndDownAfterStabilizationWindow() {
+        Simulation simulation = new Simulation(RATE, 4);
+        simulation.run(30, _ -> 400);
+        assertThat(simulation.changes).isZero();
+        simulation.run(14, _ -> 1000);
+        assertThat(simulation.nodes).isEqualTo(8);
+        simulation.run(20, _ -> 1000);
+        assertThat(simulation.nodes).isEqualTo(10);
+        simulation.run(299, _ -> 300);
+        assertThat(simulation.nodes).isEqualTo(10);
+        simulation.run(5, _ -> 300);
+        assertThat(simulation.nodes).isEqualTo(3);
+        simulation.run(1000, _ -> 0);
+        assertThat(simulation.nodes).isEqualTo(2);
     }
 
     @Test
-    void whatWasEnoughWhileTheRegionHadLessTrafficCountsForNothingWhenAllOfItIsBack() {
-        World world = new World(RATE, 10);
-        world.receives = false;
-        world.run(1000, _ -> 100);
-        assertThat(world.nodes).isEqualTo(10);
-        world.receives = true;
-        world.run(280, _ -> 500);
-        assertThat(world.nodes).isEqualTo(10);
-        world.run(30, _ -> 500);
-        assertThat(world.nodes).isEqualTo(5);
+    void restartsStabilizationWindowWhenFullTrafficReturns() {
+        Simulation simulation = new Simulation(RATE, 10);
+        simulation.receivesFullTraffic = false;
+        simulation.run(1000, _ -> 100);
+        assertThat(simulation.nodes).isEqualTo(10);
+        simulation.receivesFullTraffic = true;
+        simulation.run(280, _ -> 500);
+        assertThat(simulation.nodes).isEqualTo(10);
+        simulation.run(30, _ -> 500);
+        assertThat(simulation.nodes).isEqualTo(5);
     }
 
     @Test
-    void nothingIsTakenAwayWhileNotAllGatewaysTellTheLoad() {
-        World world = new World(RATE, 10);
-        world.run(400, _ -> 1000);
-        world.allTell = false;
-        world.run(1000, _ -> 100);
-        assertThat(world.nodes).isEqualTo(10);
-        world.run(30, _ -> 1200);
-        assertThat(world.nodes).as("what is known is reason enough for more").isEqualTo(12);
-        world.run(1000, _ -> 100);
-        world.allTell = true;
-        world.run(299, _ -> 100);
-        assertThat(world.nodes).isEqualTo(12);
-        world.run(5, _ -> 100);
-        assertThat(world.nodes).isEqualTo(2);
+    void doesNotScaleDownWhileGatewayReportsAreIncomplete() {
+        Simulation simulation = new Simulation(RATE, 10);
+        simulation.run(400, _ -> 1000);
+        simulation.allGatewaysReport = false;
+        simulation.run(1000, _ -> 100);
+        assertThat(simulation.nodes).isEqualTo(10);
+        simulation.run(30, _ -> 1200);
+        assertThat(simulation.nodes)
+                .as("partial reports can still trigger a scale-up")
+                .isEqualTo(12);
+        simulation.run(1000, _ -> 100);
+        simulation.allGatewaysReport = true;
+        simulation.run(299, _ -> 100);
+        assertThat(simulation.nodes).isEqualTo(12);
+        simulation.run(5, _ -> 100);
+        assertThat(simulation.nodes).isEqualTo(2);
     }
 
     @Test
-    void anInstanceThatStaysBrokenKeepsTheOthersFromHelpForTwoMinutesAtMost() {
-        World world = new World(RATE, 4);
-        world.broken = 1;
-        world.run(119, _ -> 800);
-        assertThat(world.nodes).isEqualTo(4);
-        world.run(2, _ -> 800);
-        assertThat(world.nodes).isEqualTo(8);
+    void brokenInstanceDelaysScaleUpAtMostTwoMinutes() {
+        Simulation simulation = new Simulation(RATE, 4);
+        simulation.broken = 1;
+        simulation.run(119, _ -> 800);
+        assertThat(simulation.nodes).isEqualTo(4);
+        simulation.run(2, _ -> 800);
+        assertThat(simulation.nodes).isEqualTo(8);
     }
 
-    /** Of the target ratio, on either side. */
+    /** The load stays within 10% of the target, in either direction. */
     @Property(tries = 100)
-    void aTenthMoreOrLessChangesNothing(@ForAll @IntRange(min = 2, max = 20) int nodes, @ForAll long seed) {
+    void ignoresLoadWithinTolerance(@ForAll @IntRange(min = 2, max = 20) int nodes, @ForAll long seed) {
         Random random = new Random(seed);
-        World world = new World(RATE, nodes);
-        world.run(1000, _ -> nodes * (90 + 20 * random.nextDouble()));
-        assertThat(world.changes).isZero();
+        Simulation simulation = new Simulation(RATE, nodes);
+        simulation.run(1000, _ -> nodes * (90 + 20 * random.nextDouble()));
+        assertThat(simulation.changes).isZero();
     }
 
     @Test
-    void latencyIsBroughtDownWithoutOvershootingFarWhileNewInstancesStart() {
-        World world = new World(
+    void scalesOnLatencyWithoutLargeOvershoot() {
+        Simulation simulation = new Simulation(
                 new Scaling(
                         1,
                         100,
@@ -143,7 +145,7 @@ class ScalingDeciderTest {
                         Optional.empty(),
                         Duration.ofMinutes(5)),
                 2);
-        world.run(120, _ -> 500);
-        assertThat(world.nodes).isBetween(9, 12);
+        simulation.run(120, _ -> 500);
+        assertThat(simulation.nodes).isBetween(9, 12);
     }
 }

@@ -29,11 +29,11 @@ class ClustersApiTest extends ApiTest {
     private static final String PATH = "/api/v1/clusters/shop";
 
     @Test
-    void declaresAClusterAndShowsIt() {
-        done(put("/api/v1/regions/eu", EU));
+    void createsAndReturnsCluster() {
+        expectSuccess(put("/api/v1/regions/eu", EU));
         MvcTestResult created = put(PATH, SHOP).exchange();
         assertThat(created).hasStatus(HttpStatus.CREATED);
-        assertThat(created).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SYNCHRONISING");
+        assertThat(created).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SYNCHRONIZING");
         assertThat(created).bodyJson().extractingPath("$.nodes[1].adminState").isEqualTo("ENABLED");
         assertThat(created)
                 .bodyJson()
@@ -41,9 +41,9 @@ class ClustersApiTest extends ApiTest {
                 .isEqualTo("1s");
         assertThat(created).bodyJson().doesNotHavePath("$.declaration.nodes[0].adminState");
 
-        MvcTestResult shown = get(PATH);
-        assertThat(body(shown)).isEqualTo(body(created));
-        assertThat(etag(shown)).isEqualTo(etag(created)).isEqualTo("\"" + revision() + "\"");
+        MvcTestResult fetched = get(PATH);
+        assertThat(body(fetched)).isEqualTo(body(created));
+        assertThat(etag(fetched)).isEqualTo(etag(created)).isEqualTo("\"" + revision() + "\"");
         assertThat(get("/api/v1/clusters"))
                 .bodyJson()
                 .extractingPath("$.items[0].id")
@@ -51,41 +51,45 @@ class ClustersApiTest extends ApiTest {
     }
 
     @Test
-    void showsNoSecretOfAHookAndKeepsItWhenTheClusterIsSentBack() throws Exception {
-        done(put(PATH, hooked("http://deployer/{node}", "Bearer first")));
-        MvcTestResult shown = get(PATH);
-        assertThat(shown)
+    void masksHookSecretAndPreservesItOnRoundTrip() throws Exception {
+        expectSuccess(put(PATH, withRestartHook("http://deployer/{node}", "Bearer first")));
+        MvcTestResult fetched = get(PATH);
+        assertThat(fetched)
                 .bodyJson()
                 .extractingPath("$.declaration.restart.authorization")
                 .isEqualTo("***");
-        String declaration = JSON.readTree(body(shown)).path("declaration").toString();
+        String declaration = JSON.readTree(body(fetched)).path("declaration").toString();
         Revision before = revision();
-        done(put(PATH, declaration));
+        expectSuccess(put(PATH, declaration));
         assertThat(revision()).isEqualTo(before);
-        done(put(PATH, declaration.replace("/{node}", "/restart/{node}")));
-        done(patch(PATH, "{\"restart\": {\"timeout\": \"5s\"}}"));
+        expectSuccess(put(PATH, declaration.replace("/{node}", "/restart/{node}")));
+        expectSuccess(patch(PATH, "{\"restart\": {\"timeout\": \"5s\"}}"));
         assertThat(hookSecret()).hasValue("Bearer first");
-        done(patch(PATH, "{\"restart\": {\"authorization\": \"Bearer second\"}}"));
+        expectSuccess(patch(PATH, "{\"restart\": {\"authorization\": \"Bearer second\"}}"));
         assertThat(lastEvent().entry().message()).contains("restart.authorization set to ***");
         assertThat(hookSecret()).hasValue("Bearer second");
         assertThat(JSON.writeValueAsString(store.read(view -> view.journal(JournalFilter.ALL, Optional.empty(), 1000))))
                 .doesNotContain("Bearer");
         assertThat(body(get("/api/v1/clusters"))).doesNotContain("Bearer");
-        done(patch(PATH, "{\"restart\": {\"authorization\": null}}"));
+        expectSuccess(patch(PATH, "{\"restart\": {\"authorization\": null}}"));
         assertThat(hookSecret()).isEmpty();
     }
 
     @Test
-    void aHiddenSecretIsSentToNoOtherServer() {
-        problem(put(PATH, hooked("http://deployer/{node}", "***")), 422, "validation-failed", "restart.authorization");
-        done(put(PATH, hooked("http://deployer/{node}", "Bearer first")));
+    void rejectsMaskedSecretForDifferentServer() {
+        expectProblem(
+                put(PATH, withRestartHook("http://deployer/{node}", "***")),
+                422,
+                "validation-failed",
+                "restart.authorization");
+        expectSuccess(put(PATH, withRestartHook("http://deployer/{node}", "Bearer first")));
         for (String url : List.of("http://other/{node}", "https://deployer/{node}", "http://deployer:81/{node}")) {
-            problem(put(PATH, hooked(url, "***")), 422, "validation-failed", "restart.authorization");
+            expectProblem(put(PATH, withRestartHook(url, "***")), 422, "validation-failed", "restart.authorization");
         }
         assertThat(hookSecret()).hasValue("Bearer first");
     }
 
-    private static String hooked(String url, String authorization) {
+    private static String withRestartHook(String url, String authorization) {
         return "{\"restart\": {\"url\": \"" + url + "\", \"authorization\": \"" + authorization + "\"}}";
     }
 
@@ -99,7 +103,7 @@ class ClustersApiTest extends ApiTest {
 
     @Test
     void readsYaml() {
-        done(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/regions/eu", EU));
         String document = """
                 routes:
                   - {host: shop.example.com, pathPrefix: /}
@@ -107,62 +111,62 @@ class ClustersApiTest extends ApiTest {
                 nodes:
                   - {id: shop-1, region: eu, zone: a, address: "10.0.0.1:8080"}
                 """;
-        MvcTestResult created = yaml(PATH, document).exchange();
+        MvcTestResult created = putYaml(PATH, document).exchange();
         assertThat(created).hasStatus(HttpStatus.CREATED);
         assertThat(created)
                 .bodyJson()
                 .extractingPath("$.declaration.check.interval")
                 .isEqualTo("250ms");
         for (String type : new String[] {"application/x-yaml", "text/yaml", "application/yaml;charset=UTF-8"}) {
-            assertThat(yaml(PATH, document).contentType(type)).hasStatus(HttpStatus.OK);
+            assertThat(putYaml(PATH, document).contentType(type)).hasStatus(HttpStatus.OK);
         }
     }
 
     @Test
-    void declaringWhatIsAlreadySoMakesNoRevision() {
+    void unchangedDeclarationCreatesNoRevision() {
         declareShop();
         Revision before = revision();
         MvcTestResult again = put(PATH, SHOP).exchange();
         assertThat(again).hasStatus(HttpStatus.OK);
         assertThat(revision()).isEqualTo(before);
-        // What GET shows declares the same.
-        MvcTestResult shown = get(PATH);
-        String declaration = body(shown).replaceFirst("(?s).*\"declaration\":(\\{.*}),\"nodes\":\\[\\{.*", "$1");
+        // Sending back the declaration from a GET response changes nothing either.
+        MvcTestResult fetched = get(PATH);
+        String declaration = body(fetched).replaceFirst("(?s).*\"declaration\":(\\{.*}),\"nodes\":\\[\\{.*", "$1");
         assertThat(put(PATH, declaration)).hasStatus(HttpStatus.OK);
         assertThat(revision()).isEqualTo(before);
     }
 
     @Test
-    void aHookThatIsAddedTakesNoServingNodeOutOfService() {
+    void addingHookKeepsServingNodesInService() {
         declareShop();
         for (String node : new String[] {"shop-1", "shop-2"}) {
-            judge(node, HealthStatus.UNHEALTHY, 3);
-            synchronise(node, 0);
+            setVerdict(node, HealthStatus.UNHEALTHY, 3);
+            markSynchronized(node, 0);
         }
-        judge("shop-1", HealthStatus.HEALTHY, 3);
+        setVerdict("shop-1", HealthStatus.HEALTHY, 3);
 
-        MvcTestResult patched = done(patch(PATH, "{\"synchronisation\": {\"path\": \"/sync\"}}"));
+        MvcTestResult patched = expectSuccess(patch(PATH, "{\"synchronization\": {\"path\": \"/sync\"}}"));
 
         assertThat(patched).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SERVING");
         assertThat(patched).bodyJson().extractingPath("$.nodes[0].takesTraffic").isEqualTo(true);
-        // Down now: it is asked when it comes back.
-        assertThat(patched).bodyJson().extractingPath("$.nodes[1].phase").isEqualTo("SYNCHRONISING");
-        assertThat(String.valueOf(lastEvent().entry().evidence())).contains("takenAsSynchronised=[shop-1]");
+        // This node is down, so its hook is called when it recovers.
+        assertThat(patched).bodyJson().extractingPath("$.nodes[1].phase").isEqualTo("SYNCHRONIZING");
+        assertThat(String.valueOf(lastEvent().entry().evidence())).contains("assumedSynchronized=[shop-1]");
 
-        judge("shop-1", HealthStatus.UNHEALTHY, 4);
-        assertThat(get(PATH)).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SYNCHRONISING");
+        setVerdict("shop-1", HealthStatus.UNHEALTHY, 4);
+        assertThat(get(PATH)).bodyJson().extractingPath("$.nodes[0].phase").isEqualTo("SYNCHRONIZING");
     }
 
     @Test
-    void nodesThatKubernetesHasStayAndGoOnServingWhateverIsDeclared() {
+    void declarationDoesNotAffectDiscoveredNodes() {
         declareShop();
-        done(put("/api/v1/nodes/web-x1", """
+        expectSuccess(put("/api/v1/nodes/web-x1", """
                 {"cluster": "shop", "region": "eu", "zone": "a", "address": "10.1.0.1:8080", "labels": {"discovered-by": "kubernetes"}}"""));
-        judge("web-x1", HealthStatus.UNHEALTHY, 3);
-        synchronise("web-x1", 0);
-        judge("web-x1", HealthStatus.HEALTHY, 3);
+        setVerdict("web-x1", HealthStatus.UNHEALTHY, 3);
+        markSynchronized("web-x1", 0);
+        setVerdict("web-x1", HealthStatus.HEALTHY, 3);
 
-        MvcTestResult declared = done(put(PATH, "{\"synchronisation\": {\"path\": \"/sync\"}}"));
+        MvcTestResult declared = expectSuccess(put(PATH, "{\"synchronization\": {\"path\": \"/sync\"}}"));
 
         assertThat(declared)
                 .bodyJson()
@@ -178,14 +182,14 @@ class ClustersApiTest extends ApiTest {
                 .extractingPath("$.declaration.nodes")
                 .asArray()
                 .isEmpty();
-        problem(put(PATH, SHOP.replace("shop-1", "web-x1")), 422, "validation-failed", "nodes[0].id");
+        expectProblem(put(PATH, SHOP.replace("shop-1", "web-x1")), 422, "validation-failed", "nodes[0].id");
     }
 
     @Test
-    void journalsOneEventThatSaysWhatChanged() {
+    void recordsOneEventDescribingChanges() {
         declareShop();
         Revision before = revision();
-        done(put(PATH, """
+        expectSuccess(put(PATH, """
                 {"routes": [{"host": "shop.example.com"}], "check": {"interval": "2s"}, "nodes": [
                   {"id": "shop-2", "region": "eu", "zone": "b", "address": "10.0.0.2:8080", "weight": 3},
                   {"id": "shop-3", "region": "eu", "zone": "a", "address": "10.0.0.3:8080"}]}"""));
@@ -204,26 +208,26 @@ class ClustersApiTest extends ApiTest {
     }
 
     @Test
-    void keepsTheAdminStateThatTheDeclarationLeavesOut() {
+    void preservesAdminStateWhenOmitted() {
         declareShop();
-        done(put("/api/v1/nodes/shop-1/admin-state", "{\"adminState\": \"DRAINING\"}"));
-        done(put(PATH, SHOP.replace("\"weight\": 2", "\"weight\": 5")));
+        expectSuccess(put("/api/v1/nodes/shop-1/admin-state", "{\"adminState\": \"DRAINING\"}"));
+        expectSuccess(put(PATH, SHOP.replace("\"weight\": 2", "\"weight\": 5")));
         assertThat(node("shop-1").adminState()).isEqualTo(AdminState.DRAINING);
         assertThat(node("shop-2").weight()).isEqualTo(5);
     }
 
     @Test
-    void aNodeAtANewAddressJoinsAnewAndItsOldHealthIsForgotten() {
+    void addressChangeResetsHealthAndSynchronization() {
         declareShop();
-        judge("shop-1", HealthStatus.HEALTHY, 4);
-        synchronise("shop-1", 4);
-        judge("shop-2", HealthStatus.HEALTHY, 0);
-        synchronise("shop-2", 0);
-        MvcTestResult moved = done(put(PATH, SHOP.replace("10.0.0.1:8080", "10.0.0.9:8080")));
+        setVerdict("shop-1", HealthStatus.HEALTHY, 4);
+        markSynchronized("shop-1", 4);
+        setVerdict("shop-2", HealthStatus.HEALTHY, 0);
+        markSynchronized("shop-2", 0);
+        MvcTestResult moved = expectSuccess(put(PATH, SHOP.replace("10.0.0.1:8080", "10.0.0.9:8080")));
         assertThat(moved).bodyJson().extractingPath("$.nodes[0].health").isEqualTo("UNKNOWN");
         assertThat(moved).bodyJson().extractingPath("$.nodes[0].takesTraffic").isEqualTo(false);
         assertThat(moved).bodyJson().extractingPath("$.nodes[1].takesTraffic").isEqualTo(true);
-        assertThat(node("shop-1").synchronisedIn()).isEmpty();
+        assertThat(node("shop-1").synchronizedIn()).isEmpty();
         assertThat(store.<java.util.Optional<?>>read(view -> view.health(new NodeId("shop-1"))))
                 .isEmpty();
     }
@@ -231,7 +235,7 @@ class ClustersApiTest extends ApiTest {
     @Test
     void patchesTheDeclaration() {
         declareShop();
-        MvcTestResult patched = done(patch(PATH, """
+        MvcTestResult patched = expectSuccess(patch(PATH, """
                 {"check": {"interval": "3s"}, "routes": null, "restart": {"url": "http://10.0.0.1:9900/{node}"}}"""));
         assertThat(patched).hasStatus(HttpStatus.OK);
         assertThat(patched)
@@ -249,40 +253,41 @@ class ClustersApiTest extends ApiTest {
                 .isEqualTo("60s");
         assertThat(patched).bodyJson().extractingPath("$.nodes").asArray().hasSize(2);
 
-        problem(patch(PATH, "{\"check\": {\"intervall\": \"3s\"}}"), 400, "unknown-field", "check.intervall");
-        problem(patch(PATH, "{\"check\": {\"interval\": 3}}"), 400, "invalid-value", "check.interval");
-        problem(patch(PATH, "{\"check\": {\"timeout\": \"10s\"}}"), 422, "validation-failed", "check.timeout");
-        problem(patch(PATH, "[]"), 400, "invalid-value", "(document)");
-        problem(patch("/api/v1/clusters/none", "{}"), 404, "cluster-not-found", null);
+        expectProblem(patch(PATH, "{\"check\": {\"intervall\": \"3s\"}}"), 400, "unknown-field", "check.intervall");
+        expectProblem(patch(PATH, "{\"check\": {\"interval\": 3}}"), 400, "invalid-value", "check.interval");
+        expectProblem(patch(PATH, "{\"check\": {\"timeout\": \"10s\"}}"), 422, "validation-failed", "check.timeout");
+        expectProblem(patch(PATH, "[]"), 400, "invalid-value", "(document)");
+        expectProblem(patch("/api/v1/clusters/none", "{}"), 404, "cluster-not-found", null);
     }
 
     @Test
     void deletesAClusterWithItsNodes() {
         declareShop();
         assertThat(delete(PATH)).hasStatus(HttpStatus.NO_CONTENT);
-        problem(delete(PATH), 404, "cluster-not-found", null);
-        problem(call(org.springframework.http.HttpMethod.GET, "/api/v1/nodes/shop-1"), 404, "node-not-found", null);
+        expectProblem(delete(PATH), 404, "cluster-not-found", null);
+        expectProblem(
+                call(org.springframework.http.HttpMethod.GET, "/api/v1/nodes/shop-1"), 404, "node-not-found", null);
         assertThat(delete("/api/v1/regions/eu")).hasStatus(HttpStatus.NO_CONTENT);
     }
 
     @Test
-    void namesEveryViolationAtOnce() {
+    void reportsAllViolationsInOneResponse() {
         declareShop();
-        MvcTestResult refused = put(PATH, """
+        MvcTestResult rejected = put(PATH, """
                 {"id": "other",
                  "routes": [{"host": "UPPER"}, {"host": "x.org"}, {"host": "x.org", "pathPrefix": "/"}],
                  "check": {"interval": "1s", "timeout": "2s", "expectedStatus": "299-200", "rise": 0},
                  "retries": {"perTryTimeout": "2s", "requestTimeout": "1s"},
                  "ejection": {"baseEjectionTime": "10m"},
-                 "synchronisation": {},
+                 "synchronization": {},
                  "nodes": [
                    {"region": "eu", "zone": "a", "address": "10.0.0.1:80"},
                    {"id": "n2", "region": "mars", "zone": "a", "address": "10.0.0.1:80"},
                    {"id": "n2", "region": "eu", "zone": "z", "address": "10.0.0.3:80", "weight": 1001,
                     "labels": {"tier": "gold\\u0007"}},
                    {"id": "n4"}]}""").exchange();
-        assertThat(refused).hasStatus(HttpStatus.UNPROCESSABLE_CONTENT);
-        assertThat(refused)
+        assertThat(rejected).hasStatus(HttpStatus.UNPROCESSABLE_CONTENT);
+        assertThat(rejected)
                 .bodyJson()
                 .extractingPath("$.errors[*].field")
                 .asArray()
@@ -295,7 +300,7 @@ class ClustersApiTest extends ApiTest {
                         "check.rise",
                         "retries.perTryTimeout",
                         "ejection.baseEjectionTime",
-                        "synchronisation.path",
+                        "synchronization.path",
                         "nodes[0].id",
                         "nodes[1].address",
                         "nodes[1].region",
@@ -309,12 +314,12 @@ class ClustersApiTest extends ApiTest {
     }
 
     @Test
-    void refusesNodesAndRoutesOfOtherClusters() {
+    void rejectsNodesAndRoutesOfOtherClusters() {
         declareShop();
         Revision before = revision();
-        problem(put("/api/v1/clusters/cart", """
+        expectProblem(put("/api/v1/clusters/cart", """
                         {"nodes": [{"id": "shop-1", "region": "eu", "zone": "a", "address": "10.0.1.1:80"}]}"""), 409, "node-in-other-cluster", "nodes[0].id");
-        MvcTestResult taken = problem(
+        MvcTestResult taken = expectProblem(
                 put("/api/v1/clusters/cart", "{\"routes\": [{\"host\": \"shop.example.com\"}]}"),
                 409,
                 "route-taken",
@@ -325,9 +330,9 @@ class ClustersApiTest extends ApiTest {
 
     @Test
     void pagesThroughTheList() {
-        done(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/regions/eu", EU));
         for (String id : new String[] {"b", "c", "a"}) {
-            done(put("/api/v1/clusters/" + id, "{}"));
+            expectSuccess(put("/api/v1/clusters/" + id, "{}"));
         }
         MvcTestResult first = get("/api/v1/clusters?limit=2");
         assertThat(first).bodyJson().extractingPath("$.items[*].id").asArray().containsExactly("a", "b");
@@ -335,12 +340,12 @@ class ClustersApiTest extends ApiTest {
         MvcTestResult last = get("/api/v1/clusters?limit=2&after=b");
         assertThat(last).bodyJson().extractingPath("$.items[*].id").asArray().containsExactly("c");
         assertThat(last).bodyJson().doesNotHavePath("$.next");
-        problem(
+        expectProblem(
                 call(org.springframework.http.HttpMethod.GET, "/api/v1/clusters?limit=0"),
                 422,
                 "validation-failed",
                 "limit");
-        problem(
+        expectProblem(
                 call(org.springframework.http.HttpMethod.GET, "/api/v1/clusters?after=A"),
                 400,
                 "malformed-request",

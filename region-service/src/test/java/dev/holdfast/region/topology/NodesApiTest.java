@@ -22,20 +22,21 @@ class NodesApiTest extends ApiTest {
             {"cluster": "shop", "region": "eu", "zone": "a", "address": "10.0.0.3:8080"}""";
 
     @BeforeEach
-    void shop() {
+    void declareCluster() {
         declareShop();
     }
 
     @Test
-    void addsANodeThatHasYetToJoin() {
+    void addsNodeInSynchronizingPhase() {
         String clusterBefore = etag(get("/api/v1/clusters/shop"));
         MvcTestResult added = put("/api/v1/nodes/shop-3", THIRD).exchange();
         assertThat(added).hasStatus(HttpStatus.CREATED);
-        assertThat(added).bodyJson().extractingPath("$.phase").isEqualTo("SYNCHRONISING");
+        assertThat(added).bodyJson().extractingPath("$.phase").isEqualTo("SYNCHRONIZING");
         assertThat(added).bodyJson().extractingPath("$.takesTraffic").isEqualTo(false);
         assertThat(lastEvent().entry().type()).isEqualTo(EventType.NODE_DECLARED);
-        // Whoever declares the cluster whole from what it was before would remove the node unknowingly.
-        problem(put("/api/v1/clusters/shop", SHOP).header("If-Match", clusterBefore), 412, "stale-version", "If-Match");
+        // Replacing the cluster from a stale copy would silently remove the new node.
+        expectProblem(
+                put("/api/v1/clusters/shop", SHOP).header("If-Match", clusterBefore), 412, "stale-version", "If-Match");
         Revision before = revision();
         assertThat(put("/api/v1/nodes/shop-3", THIRD)).hasStatus(HttpStatus.OK);
         assertThat(revision()).isEqualTo(before);
@@ -44,29 +45,30 @@ class NodesApiTest extends ApiTest {
     @Test
     void patchesAndDeletesANode() {
         MvcTestResult patched =
-                done(patch("/api/v1/nodes/shop-1", "{\"weight\": 7, \"labels\": {\"tier\": \"gold\"}}"));
+                expectSuccess(patch("/api/v1/nodes/shop-1", "{\"weight\": 7, \"labels\": {\"tier\": \"gold\"}}"));
         assertThat(patched).bodyJson().extractingPath("$.weight").isEqualTo(7);
         assertThat(lastEvent().entry().evidence())
                 .isEqualTo(Map.of("labels.tier", Map.of("to", "gold"), "weight", Map.of("from", 1, "to", 7)));
         assertThat(delete("/api/v1/nodes/shop-1")).hasStatus(HttpStatus.NO_CONTENT);
         assertThat(lastEvent().entry().type()).isEqualTo(EventType.NODE_DELETED);
-        problem(delete("/api/v1/nodes/shop-1"), 404, "node-not-found", null);
+        expectProblem(delete("/api/v1/nodes/shop-1"), 404, "node-not-found", null);
     }
 
     @Test
-    void refusesANodeThatDoesNotFit() {
-        problem(
+    void rejectsInvalidNode() {
+        expectProblem(
                 put("/api/v1/nodes/n", "{\"region\": \"eu\", \"zone\": \"a\", \"address\": \"h:1\"}"),
                 422,
                 "validation-failed",
                 "cluster");
-        problem(put("/api/v1/nodes/n", THIRD.replace("shop", "none")), 422, "validation-failed", "cluster");
-        problem(put("/api/v1/nodes/n", THIRD.replace("eu", "us")), 422, "validation-failed", "region");
-        problem(put("/api/v1/nodes/n", THIRD.replace("\"a\"", "\"z\"")), 422, "validation-failed", "zone");
-        problem(put("/api/v1/nodes/n", THIRD.replace("10.0.0.3", "10.0.0.2")), 422, "validation-failed", "address");
-        problem(put("/api/v1/nodes/n", THIRD.replace("{", "{\"id\": \"m\",")), 422, "validation-failed", "id");
-        done(put("/api/v1/clusters/cart", "{}"));
-        problem(
+        expectProblem(put("/api/v1/nodes/n", THIRD.replace("shop", "none")), 422, "validation-failed", "cluster");
+        expectProblem(put("/api/v1/nodes/n", THIRD.replace("eu", "us")), 422, "validation-failed", "region");
+        expectProblem(put("/api/v1/nodes/n", THIRD.replace("\"a\"", "\"z\"")), 422, "validation-failed", "zone");
+        expectProblem(
+                put("/api/v1/nodes/n", THIRD.replace("10.0.0.3", "10.0.0.2")), 422, "validation-failed", "address");
+        expectProblem(put("/api/v1/nodes/n", THIRD.replace("{", "{\"id\": \"m\",")), 422, "validation-failed", "id");
+        expectSuccess(put("/api/v1/clusters/cart", "{}"));
+        expectProblem(
                 put("/api/v1/nodes/shop-1", THIRD.replace("\"shop\"", "\"cart\"")),
                 409,
                 "node-in-other-cluster",
@@ -76,7 +78,7 @@ class NodesApiTest extends ApiTest {
     @Test
     void setsTheAdminState() {
         String path = "/api/v1/nodes/shop-1/admin-state";
-        MvcTestResult set = done(put(path, "{\"adminState\": \"DRAINING\", \"reason\": \"disk\"}"));
+        MvcTestResult set = expectSuccess(put(path, "{\"adminState\": \"DRAINING\", \"reason\": \"disk\"}"));
         assertThat(set).bodyJson().extractingPath("$.adminState").isEqualTo("DRAINING");
         assertThat(lastEvent().entry().type()).isEqualTo(EventType.NODE_ADMIN_STATE_CHANGED);
         assertThat(lastEvent().entry().evidence())
@@ -84,29 +86,30 @@ class NodesApiTest extends ApiTest {
         Revision before = revision();
         assertThat(put(path, "{\"adminState\": \"DRAINING\"}")).hasStatus(HttpStatus.OK);
         assertThat(revision()).isEqualTo(before);
-        problem(put(path, "{}"), 422, "validation-failed", "adminState");
-        problem(put(path, "{\"adminState\": \"GONE\"}"), 400, "invalid-value", "adminState");
-        problem(
+        expectProblem(put(path, "{}"), 422, "validation-failed", "adminState");
+        expectProblem(put(path, "{\"adminState\": \"GONE\"}"), 400, "invalid-value", "adminState");
+        expectProblem(
                 put(path, "{\"adminState\": \"ENABLED\", \"reason\": \"\\u0007\"}"),
                 422,
                 "validation-failed",
                 "reason");
-        problem(put("/api/v1/nodes/none/admin-state", "{\"adminState\": \"ENABLED\"}"), 404, "node-not-found", null);
+        expectProblem(
+                put("/api/v1/nodes/none/admin-state", "{\"adminState\": \"ENABLED\"}"), 404, "node-not-found", null);
     }
 
     @Test
-    void keepsTheLastNodeThatTakesTrafficUnlessAnAdministratorForcesIt() {
-        judge("shop-1", HealthStatus.HEALTHY, 0);
-        synchronise("shop-1", 0);
-        judge("shop-2", HealthStatus.HEALTHY, 0);
-        synchronise("shop-2", 0);
-        String out = "{\"adminState\": \"MAINTENANCE\", \"reason\": \"the machine burns\"}";
-        done(put("/api/v1/nodes/shop-2/admin-state", out));
+    void adminStateChangeOfLastServingNodeRequiresForce() {
+        setVerdict("shop-1", HealthStatus.HEALTHY, 0);
+        markSynchronized("shop-1", 0);
+        setVerdict("shop-2", HealthStatus.HEALTHY, 0);
+        markSynchronized("shop-2", 0);
+        String out = "{\"adminState\": \"MAINTENANCE\", \"reason\": \"hardware failure\"}";
+        expectSuccess(put("/api/v1/nodes/shop-2/admin-state", out));
         Revision before = revision();
         String path = "/api/v1/nodes/shop-1/admin-state";
-        problem(put(path, out), 409, "last-healthy-node", null);
-        problem(put(path, "{\"adminState\": \"DRAINING\"}"), 409, "last-healthy-node", null);
-        problem(put(path + "?force=true", "{\"adminState\": \"DRAINING\"}"), 422, "validation-failed", "reason");
+        expectProblem(put(path, out), 409, "last-healthy-node", null);
+        expectProblem(put(path, "{\"adminState\": \"DRAINING\"}"), 409, "last-healthy-node", null);
+        expectProblem(put(path + "?force=true", "{\"adminState\": \"DRAINING\"}"), 422, "validation-failed", "reason");
         assertThat(mvc.put()
                         .uri(path + "?force=true")
                         .header("Authorization", "Bearer operate-token")
@@ -114,82 +117,82 @@ class NodesApiTest extends ApiTest {
                         .content(out))
                 .hasStatus(HttpStatus.FORBIDDEN);
         assertThat(revision()).isEqualTo(before);
-        done(put(path + "?force=true", out));
+        expectSuccess(put(path + "?force=true", out));
         assertThat(lastEvent().entry().evidence()).containsKey("forced");
         assertThat(node("shop-1").adminState()).isEqualTo(AdminState.MAINTENANCE);
     }
 
     @Test
-    void theLastNodeThatTakesTrafficIsNeitherDeclaredOutOfServiceNorDeletedUnlessAnAdministratorForcesIt() {
-        judge("shop-1", HealthStatus.HEALTHY, 0);
-        synchronise("shop-1", 0);
+    void disablingOrDeletingLastServingNodeRequiresForce() {
+        setVerdict("shop-1", HealthStatus.HEALTHY, 0);
+        markSynchronized("shop-1", 0);
         String path = "/api/v1/nodes/shop-1";
         Revision before = revision();
         for (String change :
                 List.of("{\"adminState\": \"MAINTENANCE\"}", "{\"weight\": 0}", "{\"address\": \"10.0.0.9:8080\"}")) {
-            problem(patch(path, change), 409, "last-healthy-node", null);
+            expectProblem(patch(path, change), 409, "last-healthy-node", null);
         }
-        problem(put(path, THIRD.replace("}", ", \"adminState\": \"DRAINING\"}")), 409, "last-healthy-node", null);
-        problem(delete(path), 409, "last-healthy-node", null);
-        problem(delete(path + "?force=true"), 422, "validation-failed", "reason");
+        expectProblem(put(path, THIRD.replace("}", ", \"adminState\": \"DRAINING\"}")), 409, "last-healthy-node", null);
+        expectProblem(delete(path), 409, "last-healthy-node", null);
+        expectProblem(delete(path + "?force=true"), 422, "validation-failed", "reason");
         assertThat(mvc.delete().uri(path + "?force=true&reason=fire").header("Authorization", "Bearer operate-token"))
                 .hasStatus(HttpStatus.FORBIDDEN);
         assertThat(revision()).isEqualTo(before);
 
-        done(patch(path, "{\"weight\": 5}"));
-        done(patch(path + "?force=true&reason=fire", "{\"weight\": 0}"));
+        expectSuccess(patch(path, "{\"weight\": 5}"));
+        expectSuccess(patch(path + "?force=true&reason=fire", "{\"weight\": 0}"));
         assertThat(lastEvent().entry().evidence())
                 .containsEntry("reason", "fire")
                 .containsKey("forced");
-        done(patch(path, "{\"weight\": 1}"));
-        done(delete(path + "?force=true&reason=fire"));
+        expectSuccess(patch(path, "{\"weight\": 1}"));
+        expectSuccess(delete(path + "?force=true&reason=fire"));
         assertThat(lastEvent().entry().evidence())
                 .containsEntry("reason", "fire")
                 .containsKey("forced");
     }
 
     @Test
-    void aNodeThatTakesNoTrafficMayAlwaysLeave() {
-        judge("shop-1", HealthStatus.HEALTHY, 0);
-        synchronise("shop-1", 0);
-        judge("shop-2", HealthStatus.UNHEALTHY, 1);
-        done(put("/api/v1/nodes/shop-2/admin-state", "{\"adminState\": \"MAINTENANCE\"}"));
+    void nonServingNodeCanEnterMaintenanceWithoutForce() {
+        setVerdict("shop-1", HealthStatus.HEALTHY, 0);
+        markSynchronized("shop-1", 0);
+        setVerdict("shop-2", HealthStatus.UNHEALTHY, 1);
+        expectSuccess(put("/api/v1/nodes/shop-2/admin-state", "{\"adminState\": \"MAINTENANCE\"}"));
         assertThat(lastEvent().entry().evidence()).doesNotContainKey("forced");
     }
 
     @Test
-    void aNodeThatLeavesMaintenanceJoinsAnew() {
+    void nodeSynchronizesAgainAfterMaintenance() {
         for (String id : List.of("shop-1", "shop-2")) {
-            judge(id, HealthStatus.HEALTHY, 0);
-            synchronise(id, 0);
+            setVerdict(id, HealthStatus.HEALTHY, 0);
+            markSynchronized(id, 0);
         }
         String path = "/api/v1/nodes/shop-1/admin-state";
-        done(put(path, "{\"adminState\": \"DRAINING\"}"));
-        assertThat(node("shop-1").synchronisedIn()).isPresent();
-        done(put(path, "{\"adminState\": \"MAINTENANCE\"}"));
-        // Otherwise it would join at once.
-        judge("shop-1", HealthStatus.UNHEALTHY, 1);
-        done(put(path, "{\"adminState\": \"ENABLED\"}"));
-        assertThat(node("shop-1").synchronisedIn()).isEmpty();
+        expectSuccess(put(path, "{\"adminState\": \"DRAINING\"}"));
+        assertThat(node("shop-1").synchronizedIn()).isPresent();
+        expectSuccess(put(path, "{\"adminState\": \"MAINTENANCE\"}"));
+        // Otherwise the node would synchronize again immediately.
+        setVerdict("shop-1", HealthStatus.UNHEALTHY, 1);
+        expectSuccess(put(path, "{\"adminState\": \"ENABLED\"}"));
+        assertThat(node("shop-1").synchronizedIn()).isEmpty();
         assertThat(node("shop-1").adminState()).isEqualTo(AdminState.ENABLED);
     }
 
     @Test
-    void listsTheNodesThatMatch() {
-        done(put("/api/v1/nodes/shop-3", THIRD));
-        judge("shop-3", HealthStatus.UNHEALTHY, 1);
-        done(put("/api/v1/nodes/shop-2/admin-state", "{\"adminState\": \"DRAINING\"}"));
-        assertThat(listed("")).containsExactly("shop-1", "shop-2", "shop-3");
-        assertThat(listed("?zone=a")).containsExactly("shop-1", "shop-3");
-        assertThat(listed("?zone=a&health=UNKNOWN")).containsExactly("shop-1");
-        assertThat(listed("?adminState=DRAINING&cluster=shop&region=eu")).containsExactly("shop-2");
-        assertThat(listed("?health=UNHEALTHY")).containsExactly("shop-3");
-        assertThat(listed("?cluster=none")).isEmpty();
-        assertThat(listed("?limit=1&after=shop-1")).containsExactly("shop-2");
-        problem(call(HttpMethod.GET, "/api/v1/nodes?health=FINE"), 400, "malformed-request", "health");
+    void filtersNodeList() {
+        expectSuccess(put("/api/v1/nodes/shop-3", THIRD));
+        setVerdict("shop-3", HealthStatus.UNHEALTHY, 1);
+        expectSuccess(put("/api/v1/nodes/shop-2/admin-state", "{\"adminState\": \"DRAINING\"}"));
+        assertThat(listNodeIds("")).containsExactly("shop-1", "shop-2", "shop-3");
+        assertThat(listNodeIds("?zone=a")).containsExactly("shop-1", "shop-3");
+        assertThat(listNodeIds("?zone=a&health=UNKNOWN")).containsExactly("shop-1");
+        assertThat(listNodeIds("?adminState=DRAINING&cluster=shop&region=eu")).containsExactly("shop-2");
+        assertThat(listNodeIds("?health=UNHEALTHY")).containsExactly("shop-3");
+        assertThat(listNodeIds("?cluster=none")).isEmpty();
+        assertThat(listNodeIds("?limit=1&after=shop-1")).containsExactly("shop-2");
+        expectProblem(call(HttpMethod.GET, "/api/v1/nodes?health=FINE"), 400, "malformed-request", "health");
     }
 
-    private Iterable<Object> listed(String query) {
+    private Iterable<Object> listNodeIds(String query) {
         return com.jayway.jsonpath.JsonPath.<java.util.List<Object>>read(
                 body(get("/api/v1/nodes" + query)), "$.items[*].id");
     }

@@ -23,20 +23,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
-/** Clusters with a primary: {@code pg-1} of {@code orders}. */
+/** Tests clusters with a primary, using cluster {@code orders} with primary {@code pg-1}. */
 class PostgresClustersApiTest extends ApiTest {
 
     private static final String PATH = "/api/v1/clusters/orders";
 
     @BeforeEach
     void declare() {
-        done(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/regions/eu", EU));
         declareOrders();
     }
 
     @Test
-    void theClusterShowsItsPrimaryAndEachNodeItsPart() {
-        done(patch("/api/v1/nodes/pg-2", "{\"priority\": 200, \"nofailover\": true}"));
+    void returnsPrimaryAndNodeRoles() {
+        expectSuccess(patch("/api/v1/nodes/pg-2", "{\"priority\": 200, \"nofailover\": true}"));
         pause();
 
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
@@ -49,7 +49,7 @@ class PostgresClustersApiTest extends ApiTest {
     }
 
     @Test
-    void otherClustersHaveNothingOfThis() {
+    void omitsPostgresFieldsForOtherClusters() {
         declareShop();
         assertThat(get("/api/v1/clusters/shop"))
                 .bodyJson()
@@ -68,76 +68,77 @@ class PostgresClustersApiTest extends ApiTest {
                 "\"id\": \"pg-1\", | \"id\": \"pg-1\", \"adminState\": \"MAINTENANCE\", | nodes[0].adminState",
                 "\"id\": \"pg-1\", | \"id\": \"pg-9\", | nodes"
             })
-    void thePrimaryStaysAndServesWhateverIsDeclared(String from, String to, String field) {
+    void clusterDeclarationCannotMoveDisableOrRemovePrimary(String from, String to, String field) {
         Revision before = revision();
-        MvcTestResult refused = problem(put(PATH, ORDERS.replace(from, to)), 409, "node-is-primary", field);
-        assertThat(body(refused)).contains("switch over to another node first");
+        MvcTestResult rejected = expectProblem(put(PATH, ORDERS.replace(from, to)), 409, "node-is-primary", field);
+        assertThat(body(rejected)).contains("switch over to another node first");
         assertThat(revision()).isEqualTo(before);
     }
 
     @Test
-    void thePrimaryStaysAndServesWhenItIsDeclaredByItself() {
+    void nodeRequestsCannotMoveDisableOrDeletePrimary() {
         String node = "/api/v1/nodes/pg-1";
-        problem(patch(node, "{\"address\": \"10.0.0.9:5432\"}"), 409, "node-is-primary", "address");
-        problem(patch(node, "{\"adminState\": \"MAINTENANCE\"}"), 409, "node-is-primary", "adminState");
-        problem(put(node + "/admin-state", "{\"adminState\": \"DRAINING\"}"), 409, "node-is-primary", "adminState");
-        problem(
+        expectProblem(patch(node, "{\"address\": \"10.0.0.9:5432\"}"), 409, "node-is-primary", "address");
+        expectProblem(patch(node, "{\"adminState\": \"MAINTENANCE\"}"), 409, "node-is-primary", "adminState");
+        expectProblem(
+                put(node + "/admin-state", "{\"adminState\": \"DRAINING\"}"), 409, "node-is-primary", "adminState");
+        expectProblem(
                 put(node + "/admin-state?force=true", "{\"adminState\": \"MAINTENANCE\", \"reason\": \"must\"}"),
                 409,
                 "node-is-primary",
                 "adminState");
-        problem(delete(node), 409, "node-is-primary", null);
-        done(patch(node, "{\"labels\": {\"rack\": \"r7\"}, \"adminState\": \"ENABLED\"}"));
+        expectProblem(delete(node), 409, "node-is-primary", null);
+        expectSuccess(patch(node, "{\"labels\": {\"rack\": \"r7\"}, \"adminState\": \"ENABLED\"}"));
     }
 
     @Test
-    void standbysMoveLeaveServiceAndGoAsLongAsEnoughRemain() {
-        done(patch("/api/v1/nodes/pg-2", "{\"address\": \"10.0.0.9:5432\"}"));
-        done(put("/api/v1/nodes/pg-3/admin-state", "{\"adminState\": \"DRAINING\"}"));
+    void allowsStandbyChangesWhileEnoughStandbysRemain() {
+        expectSuccess(patch("/api/v1/nodes/pg-2", "{\"address\": \"10.0.0.9:5432\"}"));
+        expectSuccess(put("/api/v1/nodes/pg-3/admin-state", "{\"adminState\": \"DRAINING\"}"));
         assertThat(node("pg-3").adminState()).isEqualTo(AdminState.DRAINING);
-        done(delete("/api/v1/nodes/pg-3"));
+        expectSuccess(delete("/api/v1/nodes/pg-3"));
 
-        MvcTestResult refused = problem(delete("/api/v1/nodes/pg-2"), 409, "cluster-not-ready", null);
-        assertThat(body(refused)).contains("postgresql.failover.synchronousStandbys");
+        MvcTestResult rejected = expectProblem(delete("/api/v1/nodes/pg-2"), 409, "cluster-not-ready", null);
+        assertThat(body(rejected)).contains("postgresql.failover.synchronousStandbys");
 
-        done(delete(PATH));
+        expectSuccess(delete(PATH));
     }
 
     @Test
-    void theLastServingStandbyMayLeaveBecauseThePrimaryServes() {
-        done(patch("/api/v1/nodes/pg-1", "{\"weight\": 0}"));
-        judge("pg-1", HealthStatus.HEALTHY, 1);
-        judge("pg-2", HealthStatus.HEALTHY, 1);
-        synchronise("pg-2", 1);
+    void allowsDrainingLastStandbyWhilePrimaryServes() {
+        expectSuccess(patch("/api/v1/nodes/pg-1", "{\"weight\": 0}"));
+        setVerdict("pg-1", HealthStatus.HEALTHY, 1);
+        setVerdict("pg-2", HealthStatus.HEALTHY, 1);
+        markSynchronized("pg-2", 1);
         assertThat(get("/api/v1/nodes/pg-1"))
                 .bodyJson()
                 .extractingPath("$.takesTraffic")
                 .isEqualTo(true);
 
-        judge("pg-1", HealthStatus.UNHEALTHY, 1);
-        problem(
+        setVerdict("pg-1", HealthStatus.UNHEALTHY, 1);
+        expectProblem(
                 put("/api/v1/nodes/pg-2/admin-state", "{\"adminState\": \"DRAINING\"}"),
                 409,
                 "last-healthy-node",
                 null);
-        judge("pg-1", HealthStatus.HEALTHY, 1);
-        done(put("/api/v1/nodes/pg-2/admin-state", "{\"adminState\": \"DRAINING\"}"));
+        setVerdict("pg-1", HealthStatus.HEALTHY, 1);
+        expectSuccess(put("/api/v1/nodes/pg-2/admin-state", "{\"adminState\": \"DRAINING\"}"));
     }
 
     @Test
-    void theSecretOfAHookIsKeptHiddenAndSentToNobodyElse() {
-        done(patch(PATH, hook("http://hooks/ask", "Bearer first")));
+    void masksHookSecretAndRejectsReuseForOtherServer() {
+        expectSuccess(patch(PATH, hook("http://hooks/ask", "Bearer first")));
         assertThat(body(get(PATH))).contains("\"***\"").doesNotContain("Bearer first");
         assertThat(lastEvent().entry().evidence().toString()).doesNotContain("Bearer first");
 
-        done(patch(PATH, hook("http://hooks/other", "***")));
+        expectSuccess(patch(PATH, hook("http://hooks/other", "***")));
         assertThat(secret()).isEqualTo("Bearer first");
-        problem(
+        expectProblem(
                 patch(PATH, hook("http://elsewhere/ask", "***")),
                 422,
                 "validation-failed",
                 "postgresql.failover.hooks[0].authorization");
-        done(patch(PATH, hook("http://hooks/other", "Bearer second")));
+        expectSuccess(patch(PATH, hook("http://hooks/other", "Bearer second")));
         assertThat(secret()).isEqualTo("Bearer second");
         assertThat(lastEvent().entry().evidence().toString())
                 .contains("failover.hooks[ask].authorization")
@@ -158,14 +159,14 @@ class PostgresClustersApiTest extends ApiTest {
     }
 
     @Test
-    void declaredParametersAreStoredAndShown() {
-        done(put(
+    void storesAndReturnsParameters() {
+        expectSuccess(put(
                 PATH,
                 ORDERS.replace("\"postgresql\": {", "\"postgresql\": {\"parameters\": {\"work_mem\": \"16MB\"}, ")));
         assertThat(parameters()).containsExactly(entry("work_mem", "16MB"));
 
-        done(patch(PATH, "{\"postgresql\": {\"parameters\": {\"max_connections\": \"200\"}}}"));
-        done(patch(PATH, hook("http://hooks/ask", "Bearer first")));
+        expectSuccess(patch(PATH, "{\"postgresql\": {\"parameters\": {\"max_connections\": \"200\"}}}"));
+        expectSuccess(patch(PATH, hook("http://hooks/ask", "Bearer first")));
         assertThat(parameters()).containsExactly(entry("max_connections", "200"), entry("work_mem", "16MB"));
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
                 {"declaration": {"postgresql": {"parameters": {"max_connections": "200", "work_mem": "16MB"}}}}""");
@@ -179,8 +180,8 @@ class PostgresClustersApiTest extends ApiTest {
                 "SELECT count(*) FROM orders;",
                 "selection"
             })
-    void aCheckIsOneSelect(String sql) {
-        problem(
+    void consistencyCheckMustBeSingleSelect(String sql) {
+        expectProblem(
                 patch(PATH, verification(sql)),
                 422,
                 "validation-failed",
@@ -188,9 +189,9 @@ class PostgresClustersApiTest extends ApiTest {
     }
 
     @Test
-    void checksOfConsistencyAreStoredAndShown() {
-        done(patch(PATH, verification("SELECT count(*)\\n  FROM orders")));
-        done(patch(PATH, hook("http://hooks/ask", "Bearer first")));
+    void storesAndReturnsConsistencyChecks() {
+        expectSuccess(patch(PATH, verification("SELECT count(*)\\n  FROM orders")));
+        expectSuccess(patch(PATH, hook("http://hooks/ask", "Bearer first")));
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
                 {"declaration": {"postgresql": {"failover": {"verification": {"timeout": "5s", "checks": [
                     {"name": "orders-total", "database": "shop", "sql": "SELECT count(*)\\n  FROM orders"}]}}}}}""");
@@ -202,15 +203,15 @@ class PostgresClustersApiTest extends ApiTest {
     }
 
     @Test
-    void aParameterThatIsHoldfastsOwnIsRefused() {
+    void rejectsParameterManagedByHoldfast() {
         String field = "postgresql.parameters.primary_conninfo";
         String bad = "{\"parameters\": {\"primary_conninfo\": \"host=elsewhere\"}";
-        problem(
+        expectProblem(
                 put(PATH, ORDERS.replace("\"postgresql\": {", "\"postgresql\": " + bad + ", ")),
                 422,
                 "validation-failed",
                 field);
-        problem(patch(PATH, "{\"postgresql\": " + bad + "}}"), 422, "validation-failed", field);
+        expectProblem(patch(PATH, "{\"postgresql\": " + bad + "}}"), 422, "validation-failed", field);
         assertThat(parameters()).isEmpty();
     }
 
@@ -222,22 +223,22 @@ class PostgresClustersApiTest extends ApiTest {
     }
 
     @Test
-    void aClusterStaysOfItsKind() {
+    void rejectsChangeOfClusterKind() {
         declareShop();
-        problem(
+        expectProblem(
                 put("/api/v1/clusters/shop", ORDERS.replace("pg-", "x-").replace("5000", "5001")),
                 409,
                 "wrong-kind-of-cluster",
                 "postgresql");
         String plain = ORDERS.replace("\"postgresql\": {\"listeners\": {\"readWrite\": 5000}},", "")
                 .replaceAll(", \"agent\": \"[^\"]*\"", "");
-        problem(put(PATH, plain), 409, "wrong-kind-of-cluster", "postgresql");
-        problem(patch(PATH, "{\"postgresql\": null}"), 422, "validation-failed", "redundancy");
+        expectProblem(put(PATH, plain), 409, "wrong-kind-of-cluster", "postgresql");
+        expectProblem(patch(PATH, "{\"postgresql\": null}"), 422, "validation-failed", "redundancy");
     }
 
     @Test
-    void patchesKeepToTheSameRules() {
-        problem(
+    void validatesPatchesLikeDeclarations() {
+        expectProblem(
                 patch(
                         PATH,
                         "{\"postgresql\": {\"failover\": {\"durability\": \"ASYNC\","
@@ -245,29 +246,31 @@ class PostgresClustersApiTest extends ApiTest {
                 422,
                 "validation-failed",
                 "postgresql.failover.timing.leaseMargin");
-        problem(
+        expectProblem(
                 patch(PATH, "{\"postgresql\": {\"failover\": {\"synchronousStandbys\": 3}}}"),
                 422,
                 "validation-failed",
                 "postgresql.failover.synchronousStandbys");
-        problem(patch(PATH, "{\"routes\": [{\"host\": \"a.org\"}]}"), 422, "validation-failed", "routes");
-        done(patch(PATH, "{\"postgresql\": {\"failover\": {\"synchronousStandbys\": 2}}}"));
-        problem(put("/api/v1/clusters/ledger", ORDERS.replace("pg-", "l-")), 409, "listener-taken", null);
+        expectProblem(patch(PATH, "{\"routes\": [{\"host\": \"a.org\"}]}"), 422, "validation-failed", "routes");
+        expectSuccess(patch(PATH, "{\"postgresql\": {\"failover\": {\"synchronousStandbys\": 2}}}"));
+        expectProblem(put("/api/v1/clusters/ledger", ORDERS.replace("pg-", "l-")), 409, "listener-taken", null);
     }
 
     @Test
-    void aNodeDeclaredByItselfNeedsAnAgentOfItsOwn() {
+    void standaloneNodeRequiresDistinctAgent() {
         String node = """
                 {"cluster": "orders", "region": "eu", "zone": "a", "address": "10.0.0.4:5432", "agent": "10.0.0.4:8008"}""";
-        problem(
+        expectProblem(
                 put("/api/v1/nodes/pg-4", node.replace(", \"agent\": \"10.0.0.4:8008\"", "")),
                 422,
                 "validation-failed",
                 "agent");
-        problem(put("/api/v1/nodes/pg-4", node.replace("0.4:8008", "0.3:8008")), 422, "validation-failed", "agent");
-        done(put("/api/v1/nodes/pg-4", node));
+        expectProblem(
+                put("/api/v1/nodes/pg-4", node.replace("0.4:8008", "0.3:8008")), 422, "validation-failed", "agent");
+        expectSuccess(put("/api/v1/nodes/pg-4", node));
         declareShop();
-        problem(patch("/api/v1/nodes/shop-1", "{\"agent\": \"10.0.0.4:8008\"}"), 422, "validation-failed", "agent");
+        expectProblem(
+                patch("/api/v1/nodes/shop-1", "{\"agent\": \"10.0.0.4:8008\"}"), 422, "validation-failed", "agent");
     }
 
     private void pause() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters that declare where they are published. */
+/** Tests the {@code publish} settings of clusters. */
 class PublicationApiTest extends ApiTest {
 
     private static final String PATH = "/api/v1/clusters/orders";
@@ -18,20 +18,20 @@ class PublicationApiTest extends ApiTest {
 
     @BeforeEach
     void declare() {
-        done(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/regions/eu", EU));
         declareOrders();
     }
 
     @Test
-    void whatIsDeclaredIsShownAndJournaledAndCanBeTakenBack() {
-        done(patch(PATH, DNS));
+    void addsJournalsAndRemovesPublication() {
+        expectSuccess(patch(PATH, DNS));
 
         assertThat(get(PATH)).bodyJson().isLenientlyEqualTo("""
                 {"declaration": {"publish": {"dns": {
                     "zone": "example.org.", "primary": "orders.example.org.", "ttl": "5s"}}}}""");
         assertThat(lastEvent().entry().message()).contains("publish");
 
-        done(patch(PATH, "{\"publish\": null}"));
+        expectSuccess(patch(PATH, "{\"publish\": null}"));
         assertThat(get(PATH)).bodyJson().doesNotHavePath("$.declaration.publish");
     }
 
@@ -46,32 +46,33 @@ class PublicationApiTest extends ApiTest {
                 "{'kubernetes': {'namespace': 'db', 'primary': '1a'}}         | publish.kubernetes.primary",
                 "{'kubernetes': {'namespace': 'db', 'primary': 'a', 'port': 0}}  | publish.kubernetes.port"
             })
-    void aBrokenFieldIsNamed(String publish, String field) {
-        problem(patch(PATH, "{\"publish\": " + publish.replace('\'', '"') + "}"), 422, "validation-failed", field);
+    void reportsInvalidField(String publish, String field) {
+        expectProblem(
+                patch(PATH, "{\"publish\": " + publish.replace('\'', '"') + "}"), 422, "validation-failed", field);
     }
 
     @Test
-    void aNameThatCanNotBeOneIsRefusedWithAnExample() {
-        assertThat(body(problem(
+    void rejectsMalformedDnsNameWithExample() {
+        assertThat(body(expectProblem(
                         patch(PATH, DNS.replace("orders.example", "orders..example")), 400, "invalid-value", null)))
                 .contains("orders.example.org.");
     }
 
     @Test
-    void aNameBelongsToOneCluster() {
-        done(patch(PATH, DNS));
+    void rejectsNamePublishedByAnotherCluster() {
+        expectSuccess(patch(PATH, DNS));
         String other = ORDERS.replace("pg-", "other-")
                 .replace("10.0.0.", "10.0.1.")
                 .replace("5000", "5001")
                 .replace("{\n  \"postgresql\"", "{\n  " + DNS.substring(1, DNS.length() - 1) + ",\n  \"postgresql\"");
 
-        problem(put("/api/v1/clusters/other", other), 409, "published-name-taken", "publish.dns");
+        expectProblem(put("/api/v1/clusters/other", other), 409, "published-name-taken", "publish.dns");
     }
 
     @Test
-    void aNodeOfAPublishedClusterKeepsAnIpAddress() {
-        done(patch(PATH, DNS));
+    void nodeOfPublishedClusterRequiresIpAddress() {
+        expectSuccess(patch(PATH, DNS));
 
-        problem(patch("/api/v1/nodes/pg-2", "{\"address\": \"pg-2:5432\"}"), 422, "validation-failed", "address");
+        expectProblem(patch("/api/v1/nodes/pg-2", "{\"address\": \"pg-2:5432\"}"), 422, "validation-failed", "address");
     }
 }

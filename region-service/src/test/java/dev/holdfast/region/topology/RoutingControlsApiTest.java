@@ -40,11 +40,11 @@ class RoutingControlsApiTest extends ApiTest {
     @BeforeEach
     void declare() {
         declareShop();
-        done(put("/api/v1/regions/us", "{\"zones\": [\"a\"]}"));
-        done(put("/api/v1/regions/ap", "{\"zones\": [\"a\"]}"));
+        expectSuccess(put("/api/v1/regions/us", "{\"zones\": [\"a\"]}"));
+        expectSuccess(put("/api/v1/regions/ap", "{\"zones\": [\"a\"]}"));
     }
 
-    private MockMvcTester.MockMvcRequestBuilder several(String document) {
+    private MockMvcTester.MockMvcRequestBuilder patchControls(String document) {
         return call(HttpMethod.PATCH, CONTROLS)
                 .contentType(MediaType.APPLICATION_JSON)
                 .content(document);
@@ -54,15 +54,15 @@ class RoutingControlsApiTest extends ApiTest {
         return body(get(CONTROLS + "/" + control)).contains("\"state\":\"ON\"") ? "ON" : "OFF";
     }
 
-    private void serveFrom(String... nodes) {
+    private void markServing(String... nodes) {
         for (String node : nodes) {
-            judge(node, HealthStatus.HEALTHY, 0);
-            synchronise(node, 0);
+            setVerdict(node, HealthStatus.HEALTHY, 0);
+            markSynchronized(node, 0);
         }
     }
 
     @Test
-    void whatNobodyHasTurnedIsOnAndEachTurnIsJournaledOnce() {
+    void controlsDefaultToOnAndEachChangeIsJournaledOnce() {
         MvcTestResult before = get(EU_CONTROL);
         assertThat(before).hasStatusOk().bodyJson().extractingPath("$.state").isEqualTo("ON");
         assertThat(get(CONTROLS))
@@ -71,27 +71,27 @@ class RoutingControlsApiTest extends ApiTest {
                 .asArray()
                 .containsExactly("ap", "eu", "eu/shop", "us");
 
-        MvcTestResult turned = done(put(EU_CONTROL, OFF_WITH_REASON).header("If-Match", etag(before)));
-        assertThat(turned).bodyJson().extractingPath("$.changedBy").isEqualTo("ada");
-        assertThat(body(get(EU_CONTROL))).isEqualTo(body(turned));
+        MvcTestResult updated = expectSuccess(put(EU_CONTROL, OFF_WITH_REASON).header("If-Match", etag(before)));
+        assertThat(updated).bodyJson().extractingPath("$.changedBy").isEqualTo("ada");
+        assertThat(body(get(EU_CONTROL))).isEqualTo(body(updated));
         assertThat(lastEvent().entry().type()).isEqualTo(EventType.ROUTING_CONTROL_CHANGED);
-        assertThat(lastEvent().entry().message()).isEqualTo("ada turned eu OFF: flooded");
-        problem(put(EU_CONTROL, ON).header("If-Match", etag(before)), 412, "stale-version", "If-Match");
+        assertThat(lastEvent().entry().message()).isEqualTo("ada set routing control eu to OFF: flooded");
+        expectProblem(put(EU_CONTROL, ON).header("If-Match", etag(before)), 412, "stale-version", "If-Match");
 
         Revision after = revision();
-        done(put(EU_CONTROL, OFF));
-        done(put(EU_CONTROL + "?dryRun=true", ON));
+        expectSuccess(put(EU_CONTROL, OFF));
+        expectSuccess(put(EU_CONTROL + "?dryRun=true", ON));
         assertThat(revision()).isEqualTo(after);
-        done(put(EU_CONTROL, ON));
+        expectSuccess(put(EU_CONTROL, ON));
         assertThat(stateOf("eu")).isEqualTo("ON");
     }
 
     @Test
-    void nodesWhereItIsOffTakeNoTraffic() {
-        done(put("/api/v1/nodes/shop-3", """
+    void nodesReceiveNoTrafficWhileControlIsOff() {
+        expectSuccess(put("/api/v1/nodes/shop-3", """
                 {"cluster": "shop", "region": "us", "zone": "a", "address": "10.0.0.3:8080"}"""));
-        serveFrom("shop-1", "shop-2", "shop-3");
-        done(put(CONTROLS + "/eu/shop", OFF));
+        markServing("shop-1", "shop-2", "shop-3");
+        expectSuccess(put(CONTROLS + "/eu/shop", OFF));
         assertThat(get("/api/v1/nodes/shop-1"))
                 .bodyJson()
                 .extractingPath("$.takesTraffic")
@@ -101,7 +101,7 @@ class RoutingControlsApiTest extends ApiTest {
                 .extractingPath("$.nodes[*].takesTraffic")
                 .asArray()
                 .containsExactly(false, false, true);
-        problem(
+        expectProblem(
                 put("/api/v1/nodes/shop-3/admin-state", "{\"adminState\": \"DRAINING\"}"),
                 409,
                 "last-healthy-node",
@@ -109,27 +109,27 @@ class RoutingControlsApiTest extends ApiTest {
     }
 
     @Test
-    void theLastRegionStaysOnWhoeverAsks() {
-        done(several("""
+    void lastRegionCannotBeTurnedOffEvenWithOverride() {
+        expectSuccess(patchControls("""
                 {"controls": [{"id": "us", "state": "OFF"}, {"id": "ap", "state": "OFF"}]}"""));
-        MvcTestResult refused = problem(
+        MvcTestResult rejected = expectProblem(
                 put(EU_CONTROL + "?force=true&override=one-region", OFF_WITH_REASON), 409, "last-region", "state");
-        assertThat(body(refused)).contains("turn another region on first");
-        done(delete("/api/v1/clusters/shop"));
-        problem(delete("/api/v1/regions/eu"), 409, "last-region", null);
-        done(several("""
+        assertThat(body(rejected)).contains("turn another region on first");
+        expectSuccess(delete("/api/v1/clusters/shop"));
+        expectProblem(delete("/api/v1/regions/eu"), 409, "last-region", null);
+        expectSuccess(patchControls("""
                 {"controls": [{"id": "eu", "state": "OFF"}, {"id": "us", "state": "ON"}]}"""));
-        done(delete("/api/v1/regions/eu"));
+        expectSuccess(delete("/api/v1/regions/eu"));
     }
 
     @Test
-    void noClusterLosesItsLastNodeInServiceUnlessAnAdministratorSaysWhy() {
+    void turningOffLastServingNodesRequiresForce() {
         declareOrders();
-        serveFrom("shop-1", "shop-2", "pg-1", "pg-2");
+        markServing("shop-1", "shop-2", "pg-1", "pg-2");
         Revision before = revision();
-        MvcTestResult refused = problem(put(EU_CONTROL, OFF), 409, "last-healthy-node", "state");
-        assertThat(body(refused)).contains("left to shop;").doesNotContain("orders");
-        problem(put(EU_CONTROL + "?force=true", OFF), 422, "validation-failed", "reason");
+        MvcTestResult rejected = expectProblem(put(EU_CONTROL, OFF), 409, "last-healthy-node", "state");
+        assertThat(body(rejected)).contains("would remain in shop;").doesNotContain("orders");
+        expectProblem(put(EU_CONTROL + "?force=true", OFF), 422, "validation-failed", "reason");
         assertThat(mvc.put()
                         .uri(EU_CONTROL + "?force=true")
                         .header("Authorization", "Bearer operate-token")
@@ -138,11 +138,11 @@ class RoutingControlsApiTest extends ApiTest {
                 .hasStatus(HttpStatus.FORBIDDEN);
         assertThat(revision()).isEqualTo(before);
 
-        done(put(EU_CONTROL + "?force=true", OFF_WITH_REASON));
+        expectSuccess(put(EU_CONTROL + "?force=true", OFF_WITH_REASON));
         assertThat(lastEvent().entry().evidence())
-                .containsEntry("overridden", List.of("no node in service would be left to shop"));
+                .containsEntry("overridden", List.of("no serving node would remain in shop"));
         assertThat(get("/api/v1/nodes/pg-1"))
-                .as("writes go on")
+                .as("the primary still receives writes")
                 .bodyJson()
                 .extractingPath("$.takesTraffic")
                 .isEqualTo(true);
@@ -153,51 +153,52 @@ class RoutingControlsApiTest extends ApiTest {
     }
 
     @Test
-    void severalAreTurnedTogetherOrNotAtAll() {
-        done(put(RULE, "{\"controls\": [\"eu\", \"us\", \"ap\"], \"atLeast\": 2}"));
-        done(put(EU_CONTROL, OFF));
-        MvcTestResult refused = problem(several("""
-                        {"controls": [{"id": "eu/shop", "state": "OFF"}, {"id": "us", "state": "OFF"}]}"""), 409, "safety-rule-broken", "controls[1].state");
-        assertThat(body(refused)).contains("override=two-regions");
+    void setsSeveralControlsAtomically() {
+        expectSuccess(put(RULE, "{\"controls\": [\"eu\", \"us\", \"ap\"], \"atLeast\": 2}"));
+        expectSuccess(put(EU_CONTROL, OFF));
+        MvcTestResult rejected = expectProblem(patchControls("""
+                        {"controls": [{"id": "eu/shop", "state": "OFF"}, {"id": "us", "state": "OFF"}]}"""), 409, "safety-rule-violated", "controls[1].state");
+        assertThat(body(rejected)).contains("override=two-regions");
         assertThat(stateOf("eu/shop")).isEqualTo("ON");
 
         String tag = etag(get(CONTROLS));
-        done(several("""
+        expectSuccess(patchControls("""
                         {"controls": [{"id": "us", "state": "OFF"}, {"id": "eu", "state": "ON"}]}""").header("If-Match", tag));
         assertThat(List.of(stateOf("eu"), stateOf("us"))).containsExactly("ON", "OFF");
-        problem(
-                several("{\"controls\": [{\"id\": \"us\", \"state\": \"ON\"}]}").header("If-Match", tag),
+        expectProblem(
+                patchControls("{\"controls\": [{\"id\": \"us\", \"state\": \"ON\"}]}")
+                        .header("If-Match", tag),
                 412,
                 "stale-version",
                 "If-Match");
     }
 
     @Test
-    void aRuleHoldsUntilAnAdministratorOverridesItByName() {
-        done(put(RULE, "{\"controls\": [\"eu\", \"us\", \"ap\"], \"atLeast\": 2, \"waitPeriod\": \"10m\"}"));
-        done(put(EU_CONTROL, OFF));
-        problem(put(CONTROLS + "/us", OFF), 409, "safety-rule-broken", "state");
-        problem(put(EU_CONTROL, ON), 409, "safety-rule-broken", "state");
-        done(put(CONTROLS + "/us", "{\"state\": \"ON\", \"share\": 50}"));
-        done(put(CONTROLS + "/us", ON));
+    void enforcesRuleUnlessOverriddenById() {
+        expectSuccess(put(RULE, "{\"controls\": [\"eu\", \"us\", \"ap\"], \"atLeast\": 2, \"waitPeriod\": \"10m\"}"));
+        expectSuccess(put(EU_CONTROL, OFF));
+        expectProblem(put(CONTROLS + "/us", OFF), 409, "safety-rule-violated", "state");
+        expectProblem(put(EU_CONTROL, ON), 409, "safety-rule-violated", "state");
+        expectSuccess(put(CONTROLS + "/us", "{\"state\": \"ON\", \"share\": 50}"));
+        expectSuccess(put(CONTROLS + "/us", ON));
         clock.advance(Duration.ofMinutes(10));
-        problem(put(CONTROLS + "/us?override=other", OFF_WITH_REASON), 409, "safety-rule-broken", "state");
-        problem(put(CONTROLS + "/us?override=two-regions", OFF), 422, "validation-failed", "reason");
-        done(put(CONTROLS + "/us?override=two-regions", OFF_WITH_REASON));
+        expectProblem(put(CONTROLS + "/us?override=other", OFF_WITH_REASON), 409, "safety-rule-violated", "state");
+        expectProblem(put(CONTROLS + "/us?override=two-regions", OFF), 422, "validation-failed", "reason");
+        expectSuccess(put(CONTROLS + "/us?override=two-regions", OFF_WITH_REASON));
         assertThat(lastEvent().entry().evidence())
                 .extractingByKey("overridden")
                 .asString()
                 .contains("two-regions");
-        done(delete(RULE));
-        done(put(EU_CONTROL, ON));
+        expectSuccess(delete(RULE));
+        expectSuccess(put(EU_CONTROL, ON));
     }
 
     @Test
-    void operatorsTurnTheMasterSwitchAndCannotChangeTheRule() {
-        done(put(RULE, "{\"controls\": [\"eu/shop\"], \"masterSwitch\": \"OFF\"}"));
-        problem(put(CONTROLS + "/eu/shop", OFF), 409, "safety-rule-broken", "state");
-        problem(put(EU_CONTROL, OFF), 409, "safety-rule-broken", "state");
-        done(put(CONTROLS + "/us", OFF));
+    void operatorCanSetMasterSwitchButNotChangeRule() {
+        expectSuccess(put(RULE, "{\"controls\": [\"eu/shop\"], \"masterSwitch\": \"OFF\"}"));
+        expectProblem(put(CONTROLS + "/eu/shop", OFF), 409, "safety-rule-violated", "state");
+        expectProblem(put(EU_CONTROL, OFF), 409, "safety-rule-violated", "state");
+        expectSuccess(put(CONTROLS + "/us", OFF));
         for (String path : List.of(RULE + "/master-switch", CONTROLS + "/eu/shop")) {
             assertThat(mvc.put()
                             .uri(path)
@@ -218,22 +219,22 @@ class RoutingControlsApiTest extends ApiTest {
                         .contentType(MediaType.APPLICATION_JSON)
                         .content(ON))
                 .hasStatusOk();
-        done(put(CONTROLS + "/eu/shop", OFF));
+        expectSuccess(put(CONTROLS + "/eu/shop", OFF));
     }
 
     @Test
-    void whatARuleCoversIsNotDeletedBehindItsBack() {
-        done(put(RULE, "{\"controls\": [\"us\", \"eu/shop\"], \"atLeast\": 1}"));
-        problem(delete("/api/v1/regions/us"), 409, "safety-rule-needs-it", null);
-        problem(delete("/api/v1/clusters/shop"), 409, "safety-rule-needs-it", null);
+    void rejectsDeletingResourceReferencedByRule() {
+        expectSuccess(put(RULE, "{\"controls\": [\"us\", \"eu/shop\"], \"atLeast\": 1}"));
+        expectProblem(delete("/api/v1/regions/us"), 409, "referenced-by-safety-rule", null);
+        expectProblem(delete("/api/v1/clusters/shop"), 409, "referenced-by-safety-rule", null);
         assertThat(get("/api/v1/safety-rules"))
                 .bodyJson()
                 .extractingPath("$.items[*].id")
                 .asArray()
                 .containsExactly("one-region", "two-regions");
-        done(delete(RULE));
-        done(delete("/api/v1/regions/us"));
-        problem(delete(RULE), 404, "safety-rule-not-found", null);
+        expectSuccess(delete(RULE));
+        expectSuccess(delete("/api/v1/regions/us"));
+        expectProblem(delete(RULE), 404, "safety-rule-not-found", null);
     }
 
     @ParameterizedTest
@@ -249,24 +250,25 @@ class RoutingControlsApiTest extends ApiTest {
                 "two-regions | {\"controls\": [\"eu\"], \"waitPeriod\": \"8d\"}              | waitPeriod",
                 "one-region  | {\"controls\": [\"eu\"], \"atLeast\": 1}                      | id"
             })
-    void aRuleThatMakesNoSenseIsRefusedByItsField(String id, String rule, String field) {
-        problem(put("/api/v1/safety-rules/" + id, rule), 422, "validation-failed", field);
+    void rejectsInvalidRuleAndNamesField(String id, String rule, String field) {
+        expectProblem(put("/api/v1/safety-rules/" + id, rule), 422, "validation-failed", field);
     }
 
     @Test
-    void controlsThatAreNotThereAreRefusedByTheirField() {
-        problem(put(CONTROLS + "/mars", OFF), 404, "region-not-found", null);
-        problem(put(CONTROLS + "/eu/none", OFF), 404, "cluster-not-found", null);
-        problem(
-                several("{\"controls\": [{\"id\": \"mars\", \"state\": \"ON\"}]}"),
+    void rejectsUnknownControlAndNamesField() {
+        expectProblem(put(CONTROLS + "/mars", OFF), 404, "region-not-found", null);
+        expectProblem(put(CONTROLS + "/eu/none", OFF), 404, "cluster-not-found", null);
+        expectProblem(
+                patchControls("{\"controls\": [{\"id\": \"mars\", \"state\": \"ON\"}]}"),
                 422,
                 "validation-failed",
                 "controls[0].id");
-        problem(
-                several("{\"controls\": [{\"id\": \"EU\", \"state\": \"ON\"}]}"),
+        expectProblem(
+                patchControls("{\"controls\": [{\"id\": \"EU\", \"state\": \"ON\"}]}"),
                 400,
                 "invalid-value",
                 "controls[0].id");
-        problem(several("{\"controls\": [{\"id\": \"eu\"}]}"), 422, "validation-failed", "controls[0].state");
+        expectProblem(
+                patchControls("{\"controls\": [{\"id\": \"eu\"}]}"), 422, "validation-failed", "controls[0].state");
     }
 }

@@ -26,7 +26,7 @@ class TrafficApiTest extends ApiTest {
 
     private static final String FAULT = "/api/v1/clusters/shop/fault";
 
-    private static final String DRILL = """
+    private static final String FAULT_REQUEST = """
             {"delay": "200ms", "abort": 503, "percent": 10, "for": "5m"}""";
 
     @BeforeEach
@@ -34,7 +34,7 @@ class TrafficApiTest extends ApiTest {
         declareShop();
     }
 
-    private ClusterTraffic ordered() {
+    private ClusterTraffic storedTraffic() {
         return store.<ClusterTraffic>read(view -> view.traffic(SHOP).orElseThrow());
     }
 
@@ -45,14 +45,14 @@ class TrafficApiTest extends ApiTest {
     }
 
     @Test
-    void aFaultIsOrderedForATimeShownAndEndedByHand() {
+    void injectsReturnsAndRemovesFault() {
         assertThat(get(FAULT)).hasStatus(HttpStatus.NO_CONTENT);
-        assertThat(put(FAULT, DRILL))
+        assertThat(put(FAULT, FAULT_REQUEST))
                 .hasStatusOk()
                 .bodyJson()
                 .extractingPath("$.until")
                 .isNotNull();
-        Fault fault = ordered().fault().orElseThrow();
+        Fault fault = storedTraffic().fault().orElseThrow();
         assertThat(fault.length()).isEqualTo(Duration.ofMinutes(5));
         assertThat(fault.abort()).contains(503);
         assertThat(get(FAULT))
@@ -62,32 +62,32 @@ class TrafficApiTest extends ApiTest {
                 .isEqualTo(10);
         assertThat(lastEvents(1)).containsExactly(EventType.FAULT_INJECTED);
 
-        done(delete(FAULT));
+        expectSuccess(delete(FAULT));
         assertThat(get(FAULT)).hasStatus(HttpStatus.NO_CONTENT);
         assertThat(lastEvents(1)).containsExactly(EventType.FAULT_ENDED);
         Revision before = store.<Revision>read(view -> view.revision());
-        done(delete(FAULT));
+        expectSuccess(delete(FAULT));
         assertThat(store.<Revision>read(view -> view.revision())).isEqualTo(before);
     }
 
     @Test
-    void aDeclarationLeavesTheFaultAsItIs() {
-        done(put(FAULT, DRILL));
-        done(put("/api/v1/clusters/shop", "{\"drainTimeout\": \"1m\"}"));
-        assertThat(ordered().fault()).isPresent();
-        assertThat(store.<ClusterState.Members>read(
+    void clusterDeclarationPreservesFault() {
+        expectSuccess(put(FAULT, FAULT_REQUEST));
+        expectSuccess(put("/api/v1/clusters/shop", "{\"drainTimeout\": \"1m\"}"));
+        assertThat(storedTraffic().fault()).isPresent();
+        assertThat(store.<ClusterState.ClusterSnapshot>read(
                                 view -> view.clusterSnapshot(SHOP).orElseThrow())
                         .traffic())
-                .contains(ordered());
+                .contains(storedTraffic());
     }
 
     @Test
-    void aPurgeIsKnownByItsRevision() {
-        done(call(HttpMethod.POST, "/api/v1/clusters/shop/cache/purge"));
-        ClusterTraffic first = ordered();
+    void purgeRecordsItsRevision() {
+        expectSuccess(call(HttpMethod.POST, "/api/v1/clusters/shop/cache/purge"));
+        ClusterTraffic first = storedTraffic();
         assertThat(first.cachePurged()).isEqualTo(first.version());
-        done(call(HttpMethod.POST, "/api/v1/clusters/shop/cache/purge"));
-        assertThat(ordered().cachePurged().isAfter(first.cachePurged())).isTrue();
+        expectSuccess(call(HttpMethod.POST, "/api/v1/clusters/shop/cache/purge"));
+        assertThat(storedTraffic().cachePurged().isAfter(first.cachePurged())).isTrue();
     }
 
     @ParameterizedTest
@@ -102,12 +102,12 @@ class TrafficApiTest extends ApiTest {
                 "{\"delay\": \"2m\", \"for\": \"5m\"}                      | delay",
                 "{\"abort\": 503, \"percent\": 0, \"for\": \"5m\"}         | percent"
             })
-    void whatCannotBeInjectedIsRefusedByItsField(String fault, String field) {
-        problem(put(FAULT, fault), 422, "validation-failed", field);
+    void rejectsInvalidFaultAndNamesField(String fault, String field) {
+        expectProblem(put(FAULT, fault), 422, "validation-failed", field);
     }
 
     @Test
-    void operatorsMayDoItAndReadersMayNot() {
+    void requiresOperateScope() {
         for (HttpMethod method : List.of(HttpMethod.PUT, HttpMethod.DELETE)) {
             assertThat(mvc.method(method).uri(FAULT).header("Authorization", "Bearer read-token"))
                     .hasStatus(HttpStatus.FORBIDDEN);
@@ -119,9 +119,9 @@ class TrafficApiTest extends ApiTest {
     }
 
     @Test
-    void aPostgresClusterHasNoHttpRequests() {
+    void rejectsFaultForPostgresOrUnknownCluster() {
         declareOrders();
-        problem(put("/api/v1/clusters/orders/fault", DRILL), 409, "wrong-kind-of-cluster", null);
-        problem(put("/api/v1/clusters/none/fault", DRILL), 404, "cluster-not-found", null);
+        expectProblem(put("/api/v1/clusters/orders/fault", FAULT_REQUEST), 409, "wrong-kind-of-cluster", null);
+        expectProblem(put("/api/v1/clusters/none/fault", FAULT_REQUEST), 404, "cluster-not-found", null);
     }
 }

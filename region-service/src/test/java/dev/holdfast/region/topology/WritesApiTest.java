@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
-/** What all writes have in common. */
+/** Tests the behavior that all write requests share. */
 class WritesApiTest extends ApiTest {
 
     private static final String REGION = "/api/v1/regions/eu";
@@ -27,45 +27,46 @@ class WritesApiTest extends ApiTest {
     private static final int PARALLEL = 20;
 
     @Test
-    void aStaleIfMatchChangesNothing() {
-        String first = etag(done(put(REGION, EU)));
-        String second = etag(done(put(REGION, EU.replace("Europe", "Europa")).header("If-Match", first)));
+    void staleIfMatchChangesNothing() {
+        String first = etag(expectSuccess(put(REGION, EU)));
+        String second =
+                etag(expectSuccess(put(REGION, EU.replace("Europe", "Europa")).header("If-Match", first)));
         Revision before = revision();
-        problem(put(REGION, EU).header("If-Match", first), 412, "stale-version", "If-Match");
-        problem(patch(REGION, "{\"labels\": {}}").header("If-Match", first), 412, "stale-version", "If-Match");
-        problem(delete(REGION).header("If-Match", first), 412, "stale-version", "If-Match");
-        problem(put(REGION, EU).header("If-Match", "W/" + second), 412, "stale-version", "If-Match");
-        problem(put("/api/v1/regions/us", EU).header("If-Match", "*"), 412, "stale-version", "If-Match");
+        expectProblem(put(REGION, EU).header("If-Match", first), 412, "stale-version", "If-Match");
+        expectProblem(patch(REGION, "{\"labels\": {}}").header("If-Match", first), 412, "stale-version", "If-Match");
+        expectProblem(delete(REGION).header("If-Match", first), 412, "stale-version", "If-Match");
+        expectProblem(put(REGION, EU).header("If-Match", "W/" + second), 412, "stale-version", "If-Match");
+        expectProblem(put("/api/v1/regions/us", EU).header("If-Match", "*"), 412, "stale-version", "If-Match");
         assertThat(revision()).isEqualTo(before);
-        done(delete(REGION).header("If-Match", "\"x\", " + second));
+        expectSuccess(delete(REGION).header("If-Match", "\"x\", " + second));
     }
 
     @Test
     void ifNoneMatchOnlyCreates() {
         assertThat(put(REGION, EU).header("If-None-Match", "*")).hasStatus(HttpStatus.CREATED);
-        problem(put(REGION, EU).header("If-None-Match", "*"), 412, "already-exists", "If-None-Match");
+        expectProblem(put(REGION, EU).header("If-None-Match", "*"), 412, "already-exists", "If-None-Match");
     }
 
     @Test
-    void refusesHeadersItCannotRead() {
-        problem(put(REGION, EU).header("If-Match", "7"), 400, "malformed-request", "If-Match");
-        problem(put(REGION, EU).header("If-None-Match", "\"7\""), 400, "malformed-request", "If-None-Match");
-        problem(put(REGION, EU).header("Idempotency-Key", "a b"), 400, "malformed-request", "Idempotency-Key");
-        problem(
+    void rejectsMalformedHeaders() {
+        expectProblem(put(REGION, EU).header("If-Match", "7"), 400, "malformed-request", "If-Match");
+        expectProblem(put(REGION, EU).header("If-None-Match", "\"7\""), 400, "malformed-request", "If-None-Match");
+        expectProblem(put(REGION, EU).header("Idempotency-Key", "a b"), 400, "malformed-request", "Idempotency-Key");
+        expectProblem(
                 put(REGION, EU).header("Idempotency-Key", "k".repeat(256)),
                 400,
                 "malformed-request",
                 "Idempotency-Key");
-        problem(put(REGION, EU).header("Idempotency-Key", ""), 400, "malformed-request", "Idempotency-Key");
-        problem(put(REGION + "?dryRun=maybe", EU), 400, "malformed-request", "dryRun");
+        expectProblem(put(REGION, EU).header("Idempotency-Key", ""), 400, "malformed-request", "Idempotency-Key");
+        expectProblem(put(REGION + "?dryRun=maybe", EU), 400, "malformed-request", "dryRun");
         assertThat(get(REGION)).hasStatus(HttpStatus.NOT_FOUND);
     }
 
     @Test
-    void aReplayGivesTheSameAnswerAndHasNoSecondEffect() {
+    void replayReturnsSameResponseWithoutSecondEffect() {
         MvcTestResult first = put(REGION, EU).header("Idempotency-Key", "k1").exchange();
         assertThat(first).hasStatus(HttpStatus.CREATED).doesNotContainHeader("Idempotent-Replayed");
-        done(delete(REGION).header("Idempotency-Key", "k2"));
+        expectSuccess(delete(REGION).header("Idempotency-Key", "k2"));
         Revision before = revision();
         MvcTestResult replayed = put(REGION, EU).header("Idempotency-Key", "k1").exchange();
         assertThat(replayed).hasStatus(HttpStatus.CREATED).hasHeader("Idempotent-Replayed", "true");
@@ -78,15 +79,15 @@ class WritesApiTest extends ApiTest {
     }
 
     @Test
-    void aKeyBelongsToOneRequestOfOneCaller() {
-        done(put(REGION, EU).header("Idempotency-Key", "mine"));
+    void idempotencyKeyIsScopedToRequestAndCaller() {
+        expectSuccess(put(REGION, EU).header("Idempotency-Key", "mine"));
         Revision before = revision();
-        problem(
+        expectProblem(
                 put(REGION, EU.replace("Europe", "Europa")).header("Idempotency-Key", "mine"),
                 422,
                 "idempotency-key-reused",
                 "Idempotency-Key");
-        problem(
+        expectProblem(
                 put("/api/v1/regions/us", EU).header("Idempotency-Key", "mine"),
                 422,
                 "idempotency-key-reused",
@@ -103,14 +104,15 @@ class WritesApiTest extends ApiTest {
     }
 
     @Test
-    void aRefusalIsNotRemembered() {
-        problem(put(REGION, "{\"zones\": []}").header("Idempotency-Key", "retry"), 422, "validation-failed", "zones");
+    void rejectedRequestDoesNotConsumeIdempotencyKey() {
+        expectProblem(
+                put(REGION, "{\"zones\": []}").header("Idempotency-Key", "retry"), 422, "validation-failed", "zones");
         assertThat(put(REGION, EU).header("Idempotency-Key", "retry")).hasStatus(HttpStatus.CREATED);
     }
 
     @Test
-    void aDryRunAnswersWhatWouldHappenAndChangesNothing() {
-        done(put(REGION, EU));
+    void dryRunReturnsResultWithoutChanges() {
+        expectSuccess(put(REGION, EU));
         Revision before = revision();
         ClusterState topology = store.read(ClusterStateReplica::readAll);
         MvcTestResult dry = put("/api/v1/clusters/shop?dryRun=true", SHOP)
@@ -119,7 +121,8 @@ class WritesApiTest extends ApiTest {
         assertThat(dry).hasStatus(HttpStatus.CREATED).hasHeader("Holdfast-Dry-Run", "true");
         assertThat(revision()).isEqualTo(before);
         assertThat(store.<ClusterState>read(ClusterStateReplica::readAll)).isEqualTo(topology);
-        problem(put("/api/v1/clusters/shop?dryRun=true", "{\"nodes\": [{}]}"), 422, "validation-failed", "nodes[0].id");
+        expectProblem(
+                put("/api/v1/clusters/shop?dryRun=true", "{\"nodes\": [{}]}"), 422, "validation-failed", "nodes[0].id");
         MvcTestResult real = put("/api/v1/clusters/shop", SHOP)
                 .header("Idempotency-Key", "k")
                 .exchange();
@@ -130,8 +133,8 @@ class WritesApiTest extends ApiTest {
     }
 
     @Test
-    void ofManyWritesBasedOnOneVersionOneWins() throws Exception {
-        String version = etag(done(put(REGION, EU)));
+    void onlyOneConcurrentWriteOfSameVersionSucceeds() throws Exception {
+        String version = etag(expectSuccess(put(REGION, EU)));
         Revision before = revision();
         List<Integer> statuses = inParallel(number -> () -> put(REGION, EU.replace("Europe", "Europe " + number))
                 .header("If-Match", version)
@@ -144,7 +147,7 @@ class WritesApiTest extends ApiTest {
     }
 
     @Test
-    void manyRequestsUnderOneKeyHaveOneEffect() throws Exception {
+    void concurrentRequestsWithSameKeyApplyOnce() throws Exception {
         Revision before = revision();
         List<Integer> statuses = inParallel(number ->
                 () -> put(REGION, EU).header("Idempotency-Key", "once").exchange());
@@ -153,33 +156,33 @@ class WritesApiTest extends ApiTest {
     }
 
     @Test
-    void everyScopeMayDoWhatItIsFor() {
+    void enforcesScopes() {
         declareShop();
-        assertThat(as("read", HttpMethod.GET, "/api/v1/nodes", null)).hasStatus(HttpStatus.OK);
-        assertThat(as("read", HttpMethod.PUT, REGION, EU)).hasStatus(HttpStatus.FORBIDDEN);
-        assertThat(as("operate", HttpMethod.PUT, REGION, EU)).hasStatus(HttpStatus.FORBIDDEN);
+        assertThat(callWithScope("read", HttpMethod.GET, "/api/v1/nodes", null)).hasStatus(HttpStatus.OK);
+        assertThat(callWithScope("read", HttpMethod.PUT, REGION, EU)).hasStatus(HttpStatus.FORBIDDEN);
+        assertThat(callWithScope("operate", HttpMethod.PUT, REGION, EU)).hasStatus(HttpStatus.FORBIDDEN);
         String draining = "{\"adminState\": \"DRAINING\"}";
-        assertThat(as("read", HttpMethod.PUT, "/api/v1/nodes/shop-1/admin-state", draining))
+        assertThat(callWithScope("read", HttpMethod.PUT, "/api/v1/nodes/shop-1/admin-state", draining))
                 .hasStatus(HttpStatus.FORBIDDEN);
-        assertThat(as("operate", HttpMethod.PUT, "/api/v1/nodes/shop-1/admin-state", draining))
+        assertThat(callWithScope("operate", HttpMethod.PUT, "/api/v1/nodes/shop-1/admin-state", draining))
                 .hasStatus(HttpStatus.OK);
-        assertThat(as("operate", HttpMethod.PUT, "/api/v1/clusters/admin-state", "{}"))
+        assertThat(callWithScope("operate", HttpMethod.PUT, "/api/v1/clusters/admin-state", "{}"))
                 .hasStatus(HttpStatus.FORBIDDEN);
         assertThat(mvc.get().uri("/api/v1/regions")).hasStatus(HttpStatus.UNAUTHORIZED);
     }
 
     @Test
-    void saysSoWhenTheStoreIsAway() {
-        store.goAway();
+    void returns503WhileStoreIsUnavailable() {
+        store.startOutage();
         try {
-            problem(put(REGION, EU), 503, "store-unavailable", null);
-            problem(call(HttpMethod.GET, REGION), 503, "store-unavailable", null);
+            expectProblem(put(REGION, EU), 503, "store-unavailable", null);
+            expectProblem(call(HttpMethod.GET, REGION), 503, "store-unavailable", null);
         } finally {
-            store.comeBack();
+            store.endOutage();
         }
     }
 
-    private MvcTestResult as(
+    private MvcTestResult callWithScope(
             String scope, HttpMethod method, String path, @org.jspecify.annotations.Nullable String body) {
         var request = mvc.method(method).uri(path).header("Authorization", "Bearer " + scope + "-token");
         return (body == null

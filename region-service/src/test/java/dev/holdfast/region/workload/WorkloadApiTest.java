@@ -16,7 +16,7 @@ import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.ApiTest;
-import dev.holdfast.region.lease.LeasedLoop;
+import dev.holdfast.region.lease.LeasedReconciler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,13 +59,13 @@ class WorkloadApiTest extends ApiTest {
             Revision.NONE);
 
     /** The real loop wakes on every write, whatever its interval, and would change the instances under test. */
-    @MockitoBean(name = "workloadRunner", enforceOverride = true)
-    LeasedLoop runner;
+    @MockitoBean(name = "workloadReconciler", enforceOverride = true)
+    LeasedReconciler runner;
 
     @BeforeEach
     void declareCluster() {
-        done(put("/api/v1/regions/eu", EU));
-        done(put("/api/v1/clusters/shop", "{}"));
+        expectSuccess(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/clusters/shop", "{}"));
     }
 
     private MockMvcTester.MockMvcRequestBuilder post(String path, String json) {
@@ -75,13 +75,13 @@ class WorkloadApiTest extends ApiTest {
     }
 
     private void declareAll() {
-        done(put("/api/v1/hosts/box", HOST));
-        done(put("/api/v1/applications/shop", APPLICATION));
+        expectSuccess(put("/api/v1/hosts/box", HOST));
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION));
     }
 
     @Test
-    void aHostKeepsItsRegionAndIsShownWithItsInstances() {
-        assertThat(done(put("/api/v1/hosts/box", HOST))).hasStatus(HttpStatus.CREATED);
+    void hostIsValidatedAndBlocksDeletionOfItsRegion() {
+        assertThat(expectSuccess(put("/api/v1/hosts/box", HOST))).hasStatus(HttpStatus.CREATED);
         assertThat(get("/api/v1/hosts/box"))
                 .bodyJson()
                 .extractingPath("$.address")
@@ -90,162 +90,162 @@ class WorkloadApiTest extends ApiTest {
                 .bodyJson()
                 .extractingPath("$.items[0].instances")
                 .isEqualTo(0);
-        problem(put("/api/v1/hosts/other", HOST.replace("eu", "mars")), 422, "validation-failed", "region");
-        problem(put("/api/v1/hosts/other", HOST.replace("\"a\"", "\"z\"")), 422, "validation-failed", "zone");
-        problem(delete("/api/v1/regions/eu"), 409, "region-in-use", null);
-        problem(put("/api/v1/regions/eu", "{\"zones\": [\"b\"]}"), 409, "zone-in-use", "zones");
+        expectProblem(put("/api/v1/hosts/other", HOST.replace("eu", "mars")), 422, "validation-failed", "region");
+        expectProblem(put("/api/v1/hosts/other", HOST.replace("\"a\"", "\"z\"")), 422, "validation-failed", "zone");
+        expectProblem(delete("/api/v1/regions/eu"), 409, "region-in-use", null);
+        expectProblem(put("/api/v1/regions/eu", "{\"zones\": [\"b\"]}"), 409, "zone-in-use", "zones");
 
-        done(delete("/api/v1/hosts/box"));
-        problem(call(HttpMethod.GET, "/api/v1/hosts/box"), 404, "host-not-found", null);
-        done(delete("/api/v1/regions/eu"));
+        expectSuccess(delete("/api/v1/hosts/box"));
+        expectProblem(call(HttpMethod.GET, "/api/v1/hosts/box"), 404, "host-not-found", null);
+        expectSuccess(delete("/api/v1/regions/eu"));
     }
 
     @Test
-    void anApplicationNeedsItsClusterAndRegionsAndAPlanThatCanEnd() {
-        problem(put("/api/v1/applications/nothing", APPLICATION), 404, "cluster-not-found", null);
-        problem(
+    void applicationRequiresClusterRegionsAndValidPlan() {
+        expectProblem(put("/api/v1/applications/nothing", APPLICATION), 404, "cluster-not-found", null);
+        expectProblem(
                 put("/api/v1/applications/shop", APPLICATION.replace("eu", "mars")),
                 422,
                 "validation-failed",
                 "regions[mars]");
-        problem(put("/api/v1/applications/shop", """
+        expectProblem(put("/api/v1/applications/shop", """
                         {"regions": {"eu": {"nodes": 2}}, "rollout": {"strategy": {"maxSurge": 0}}}"""), 422, "validation-failed", "rollout.strategy.maxSurge");
-        problem(put("/api/v1/applications/shop", """
+        expectProblem(put("/api/v1/applications/shop", """
                         {"regions": {"eu": {"nodes": 2}}, "rollout": {"strategy": {"type": "CANARY", "steps": [{"share": 50}]}}}"""), 422, "validation-failed", "rollout.strategy.steps");
-        problem(put("/api/v1/applications/shop", """
+        expectProblem(put("/api/v1/applications/shop", """
                         {"regions": {"eu": {"nodes": 2, "scaling": {"max": 4, "cpu": 50}}},
                          "rollout": {"strategy": {"maxSurge": 0, "maxUnavailable": 1}}}"""), 422, "validation-failed", "rollout.strategy.maxSurge");
-        problem(put("/api/v1/applications/shop", """
+        expectProblem(put("/api/v1/applications/shop", """
                         {"regions": {"eu": {"nodes": 2, "resources": {"memory": "much"}}}}"""), 422, "validation-failed", "regions[eu].resources.memory");
         assertThat(put("/api/v1/applications/shop?dryRun=true", APPLICATION).exchange())
                 .hasStatus(HttpStatus.CREATED);
-        problem(call(HttpMethod.GET, "/api/v1/applications/shop"), 404, "application-not-found", null);
+        expectProblem(call(HttpMethod.GET, "/api/v1/applications/shop"), 404, "application-not-found", null);
     }
 
     @Test
-    void aDeploymentIsBegunOnceAndDoneToWhatItsStateAllows() {
-        problem(post("/api/v1/deployments", DEPLOYMENT), 404, "application-not-found", null);
+    void allowsOneDeploymentAndOnlyActionsValidInItsState() {
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 404, "application-not-found", null);
         declareAll();
-        problem(post("/api/v1/deployments", "{\"application\": \"shop\"}"), 422, "validation-failed", "release");
-        MvcTestResult begun = done(post("/api/v1/deployments", DEPLOYMENT));
-        assertThat(begun).hasStatus(HttpStatus.ACCEPTED);
-        assertThat(begun).bodyJson().extractingPath("$.id").isEqualTo("shop-1");
-        problem(post("/api/v1/deployments", DEPLOYMENT), 409, "deployment-in-progress", null);
+        expectProblem(post("/api/v1/deployments", "{\"application\": \"shop\"}"), 422, "validation-failed", "release");
+        MvcTestResult started = expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+        assertThat(started).hasStatus(HttpStatus.ACCEPTED);
+        assertThat(started).bodyJson().extractingPath("$.id").isEqualTo("shop-1");
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 409, "deployment-in-progress", null);
 
-        problem(post("/api/v1/deployments/shop-1/resume", "{}"), 409, "deployment-not-in-state", null);
-        MvcTestResult paused = done(post("/api/v1/deployments/shop-1/pause", "{\"reason\": \"lunch\"}"));
+        expectProblem(post("/api/v1/deployments/shop-1/resume", "{}"), 409, "invalid-deployment-state", null);
+        MvcTestResult paused = expectSuccess(post("/api/v1/deployments/shop-1/pause", "{\"reason\": \"lunch\"}"));
         assertThat(paused).bodyJson().extractingPath("$.state").isEqualTo("PAUSED");
-        assertThat(lastEvent().entry().message()).contains("ada wanted to pause it: lunch");
-        MvcTestResult aborted = done(post("/api/v1/deployments/shop-1/abort", "{}"));
-        assertThat(aborted).bodyJson().extractingPath("$.state").isEqualTo("RETURNING");
+        assertThat(lastEvent().entry().message()).contains("pause requested by ada: lunch");
+        MvcTestResult aborted = expectSuccess(post("/api/v1/deployments/shop-1/abort", "{}"));
+        assertThat(aborted).bodyJson().extractingPath("$.state").isEqualTo("ROLLING_BACK");
         assertThat(get("/api/v1/deployments?application=shop"))
                 .bodyJson()
                 .extractingPath("$.items[0].release.version")
                 .isEqualTo("1.0");
-        problem(call(HttpMethod.GET, "/api/v1/deployments/shop-7"), 404, "deployment-not-found", null);
+        expectProblem(call(HttpMethod.GET, "/api/v1/deployments/shop-7"), 404, "deployment-not-found", null);
     }
 
     @Test
-    void aDeploymentGoesOnFromThePodsThatAnAbortedFirstOneHasLeft() {
+    void deploymentStartsFromPodsOfAbortedFirstDeployment() {
         declareAll();
         store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
             return change.workloads()
                     .put(new PodSet(new ClusterId("shop"), new RegionId("eu"), 1, 2, Set.of(), Revision.NONE));
         });
-        done(post("/api/v1/deployments", DEPLOYMENT));
-        Deployment begun = store.<Optional<Deployment>>read(
-                        view -> view.workloads().newestDeployment(new ClusterId("shop")))
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+        Deployment started = store.<Optional<Deployment>>read(
+                        view -> view.workloads().latestDeployment(new ClusterId("shop")))
                 .orElseThrow();
-        assertThat(begun.regions().values())
+        assertThat(started.regions().values())
                 .singleElement()
-                .satisfies(rollout -> assertThat(rollout.before()).contains(1L));
+                .satisfies(rollout -> assertThat(rollout.previousRelease()).contains(1L));
     }
 
     @Test
-    void aMachineThatIsGoneForGoodIsForgottenWhenAnAdministratorSaysSo() {
-        done(put("/api/v1/hosts/box", HOST));
+    void forceDeletesLostHostWithItsInstances() {
+        expectSuccess(put("/api/v1/hosts/box", HOST));
         Instance stored = store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
             return change.workloads().put(INSTANCE);
         });
-        problem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
+        expectProblem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
         Instance stopping = store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "ended"));
-            return change.workloads().put(stored.enters(Instance.State.STOPPING, change.now()));
+            return change.workloads().put(stored.transitionTo(Instance.State.STOPPING, change.now()));
         });
-        problem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
-        problem(delete("/api/v1/hosts/box?force=true"), 422, "validation-failed", "reason");
-        // Where no other host had room, it wasn't even replaced.
+        expectProblem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
+        expectProblem(delete("/api/v1/hosts/box?force=true"), 422, "validation-failed", "reason");
+        // If no other host had capacity, the instance was never replaced and is still RUNNING.
         store.change(change -> {
-            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "wanted again"));
-            return change.workloads().put(stopping.enters(Instance.State.RUNNING, change.now()));
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "running again"));
+            return change.workloads().put(stopping.transitionTo(Instance.State.RUNNING, change.now()));
         });
-        done(delete("/api/v1/hosts/box?force=true&reason=gone"));
+        expectSuccess(delete("/api/v1/hosts/box?force=true&reason=gone"));
         assertThat(lastEvent().entry().message()).isEqualTo("Host box was deleted: gone");
         assertThat(store.<List<Instance>>read(view -> view.workloads().instances()))
                 .isEmpty();
     }
 
     @Test
-    void aDeploymentNeedsHostsWithRoomForIt() {
+    void deploymentRequiresHostCapacity() {
         declareAll();
-        done(put("/api/v1/applications/shop", APPLICATION.replace("2", "5")));
-        problem(post("/api/v1/deployments", DEPLOYMENT), 409, "no-room", "application");
-        done(put("/api/v1/applications/shop", APPLICATION.replace("2", "4")));
-        done(post("/api/v1/deployments", DEPLOYMENT));
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION.replace("2", "5")));
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 409, "insufficient-capacity", "application");
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION.replace("2", "4")));
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
     }
 
     @Test
-    void aDeploymentNeedsARegionThatWantsAnInstance() {
+    void deploymentRequiresAtLeastOneInstance() {
         declareAll();
-        done(put("/api/v1/applications/shop", APPLICATION.replace("2", "0")));
-        problem(post("/api/v1/deployments", DEPLOYMENT), 422, "validation-failed", "application");
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION.replace("2", "0")));
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 422, "validation-failed", "application");
     }
 
     @Test
-    void whatAnInstanceHasWrittenIsToldByItsHost() throws IOException {
+    void fetchesInstanceOutputFromHost() throws IOException {
         HttpServer agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         agent.createContext("/api/v1/host/instances/shop-1-a/output", exchange -> {
-            byte[] answer = "[\"%s\", \"%s\"]"
+            byte[] response = "[\"%s\", \"%s\"]"
                     .formatted(
                             exchange.getRequestURI().getQuery(),
                             exchange.getRequestHeaders().getFirst(HostApi.HOST_HEADER))
                     .getBytes(UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
             exchange.close();
         });
         agent.start();
         String output = "/api/v1/applications/shop/instances/shop-1-a/output?lines=7";
         try {
-            done(put(
+            expectSuccess(put(
                     "/api/v1/hosts/box",
                     HOST.replaceFirst(
                             "\"agent\": \"[^\"]*\"",
                             "\"agent\": \"127.0.0.1:" + agent.getAddress().getPort() + "\"")));
-            problem(call(HttpMethod.GET, output), 404, "node-not-found", null);
+            expectProblem(call(HttpMethod.GET, output), 404, "node-not-found", null);
             store.change(change -> {
                 change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
                 return change.workloads().put(INSTANCE);
             });
             assertThat(get(output)).bodyJson().isLenientlyEqualTo("[\"lines=7\", \"box\"]");
-            problem(call(HttpMethod.GET, output.replace("7", "0")), 422, "validation-failed", "lines");
+            expectProblem(call(HttpMethod.GET, output.replace("7", "0")), 422, "validation-failed", "lines");
         } finally {
             agent.stop(0);
         }
-        problem(call(HttpMethod.GET, output), 503, "service-unavailable", null);
+        expectProblem(call(HttpMethod.GET, output), 503, "service-unavailable", null);
     }
 
     @Test
-    void theClusterOfAnApplicationIsDeclaredAnewWithoutItsInstances() {
+    void clusterAndApplicationChangeIndependently() {
         declareAll();
         String declaration = """
                 {"drainTimeout": "7s"}""";
-        done(put("/api/v1/clusters/shop", declaration));
+        expectSuccess(put("/api/v1/clusters/shop", declaration));
         assertThat(get("/api/v1/applications/shop")).hasStatus(HttpStatus.OK);
-        done(delete("/api/v1/applications/shop"));
+        expectSuccess(delete("/api/v1/applications/shop"));
         assertThat(get("/api/v1/clusters/shop")).hasStatus(HttpStatus.OK);
     }
 }

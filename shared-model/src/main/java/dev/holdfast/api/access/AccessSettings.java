@@ -10,10 +10,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The tokens that this installation knows.
+ * The bearer tokens of this installation.
  *
- * @param tokens who may call; none means that nobody may
- * @param serviceToken the token, in plain, by which this service calls the others; empty when it calls none
+ * @param tokens the accepted tokens; if empty, no caller can authenticate
+ * @param serviceToken the plaintext token with which this service calls other services; empty if it calls none
  */
 @ConfigurationProperties("holdfast.access")
 public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> serviceToken) {
@@ -29,10 +29,10 @@ public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> 
     }
 
     /**
-     * A token, known by its hash only.
+     * A token, identified only by its hash.
      *
-     * @param name who holds it; stands in the journal
-     * @param sha256 SHA-256 of the token, 64 hexadecimal digits
+     * @param name the name of the holder, which is recorded in the journal
+     * @param sha256 the SHA-256 of the token, as 64 hexadecimal digits
      * @param scopes at least one
      */
     public record Token(String name, String sha256, Set<Scope> scopes) {
@@ -44,27 +44,27 @@ public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> 
         public Token {
             if (name == null || !NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException(
-                        "holdfast.access.tokens[].name is 1 to 63 letters, digits and . _ @ -, not " + name);
+                        "holdfast.access.tokens[].name must be 1 to 63 letters, digits or . _ @ - (got " + name + ")");
             }
             sha256 = String.valueOf(sha256).toLowerCase(Locale.ROOT);
             if (!SHA256.matcher(sha256).matches()) {
                 throw new IllegalArgumentException("holdfast.access.tokens[].sha256 of " + name
-                        + " is not 64 hexadecimal digits; make it with: printf %s TOKEN | sha256sum");
+                        + " must be 64 hexadecimal digits; generate it with: printf %s TOKEN | sha256sum");
             }
             scopes = scopes == null ? Set.of() : Set.copyOf(scopes);
             if (scopes.isEmpty()) {
-                throw new IllegalArgumentException("holdfast.access.tokens[].scopes of " + name + " is empty");
+                throw new IllegalArgumentException("holdfast.access.tokens[].scopes of " + name + " must not be empty");
             }
         }
 
-        /** Its scopes as text leaves the hash out. */
+        /** Omits the hash. */
         @Override
         public String toString() {
             return "Token[name=" + name + ", scopes=" + scopes + "]";
         }
     }
 
-    /** Leaves the service token out. */
+    /** Omits the service token. */
     @Override
     public String toString() {
         return "AccessSettings[tokens=" + tokens + "]";

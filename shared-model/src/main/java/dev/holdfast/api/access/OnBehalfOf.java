@@ -1,9 +1,12 @@
 package dev.holdfast.api.access;
 
-/** How a service says for whom it acts. */
+/** Defines the header with which a service identifies the user it acts for. */
 public final class OnBehalfOf {
 
-    /** Names the user; believed only from a token with the scope {@link Scope#SERVICE}, and not let in from outside. */
+    /**
+     * Contains the user name. Trusted only with the scope {@link Scope#SERVICE}, and never accepted from external
+     * clients.
+     */
     public static final String HEADER = "X-Holdfast-On-Behalf-Of";
 
     private OnBehalfOf() {}

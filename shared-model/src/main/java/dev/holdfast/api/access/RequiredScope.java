@@ -4,55 +4,56 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The one rule for which scope a request needs; the front door and every service apply it. */
+/** Determines the scope that a request requires. The API proxy and every service apply this rule. */
 public final class RequiredScope {
 
-    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> READ_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
-    /** One node's, and not a node or cluster that happens to be named so. */
-    private static final Pattern OF_A_NODE = Pattern.compile("/api/v1/nodes/[^/]+/(admin-state|heartbeat)");
+    /** Matches the whole path, so that a node or cluster with one of these names does not match. */
+    private static final Pattern NODE_OPERATION_PATHS = Pattern.compile("/api/v1/nodes/[^/]+/(admin-state|heartbeat)");
 
-    /** For drills; purging a cache is a command, and needs the same. */
-    private static final Pattern FAULT = Pattern.compile("/api/v1/clusters/[^/]+/fault");
+    /** Fault injection for drills. A cache purge is a POST and requires the same scope. */
+    private static final Pattern FAULT_PATH = Pattern.compile("/api/v1/clusters/[^/]+/fault");
 
-    /** Turning what there is, and not declaring what may be turned. */
-    private static final Pattern SWITCHES =
+    /** Setting an existing control or switch, as opposed to declaring one. */
+    private static final Pattern SWITCH_PATHS =
             Pattern.compile("/api/v1/(routing-controls(/.*)?|safety-rules/[^/]+/master-switch)");
 
-    /** Nobody but Holdfast's own services has agents do anything: an operator's word goes through the failover-service. */
-    private static final Set<String> AGENT_WORK =
-            Set.of("/api/v1/agent/orders", "/api/v1/agent/checks", "/api/v1/agent/reload");
+    /** Only Holdfast's own services may command agents. Operator requests go through failover-service. */
+    private static final Set<String> AGENT_COMMAND_PATHS =
+            Set.of("/api/v1/agent/commands", "/api/v1/agent/checks", "/api/v1/agent/reload");
 
-    /** The same for the agents of hosts. */
-    private static final String HOST_WORK = "/api/v1/host/";
+    /** Host agents are likewise restricted to Holdfast's own services. */
+    private static final String HOST_AGENT_PREFIX = "/api/v1/host/";
 
     private RequiredScope() {}
 
     /**
-     * The scope needed for {@code method} on {@code path}; empty when anyone may. Looking needs READ, commands (POST), the
-     * admin state and heartbeats of a node, the fault of a cluster, routing controls and master switches need OPERATE, what
-     * agents do SERVICE, and every other change ADMIN.
+     * Returns the scope required for {@code method} on {@code path}; empty if the request is public.
+     *
+     * <p>Reads require READ. Commands (POST), node admin states and heartbeats, fault injection, routing controls and
+     * master switches require OPERATE. Agent commands require SERVICE. All other changes require ADMIN.
      */
     public static Optional<Scope> of(String method, String path) {
-        if (READING.contains(method) && isOpen(path)) {
+        if (READ_METHODS.contains(method) && isPublic(path)) {
             return Optional.empty();
         }
-        if (READING.contains(method)) {
+        if (READ_METHODS.contains(method)) {
             return Optional.of(Scope.READ);
         }
-        if (AGENT_WORK.contains(path) || path.startsWith(HOST_WORK)) {
+        if (AGENT_COMMAND_PATHS.contains(path) || path.startsWith(HOST_AGENT_PREFIX)) {
             return Optional.of(Scope.SERVICE);
         }
         if (method.equals("POST")
-                || (method.equals("PUT") && OF_A_NODE.matcher(path).matches())
-                || FAULT.matcher(path).matches()
-                || SWITCHES.matcher(path).matches()) {
+                || (method.equals("PUT") && NODE_OPERATION_PATHS.matcher(path).matches())
+                || FAULT_PATH.matcher(path).matches()
+                || SWITCH_PATHS.matcher(path).matches()) {
             return Optional.of(Scope.OPERATE);
         }
         return Optional.of(Scope.ADMIN);
     }
 
-    private static boolean isOpen(String path) {
+    private static boolean isPublic(String path) {
         return path.equals("/actuator/health")
                 || path.startsWith("/actuator/health/")
                 || path.equals("/v3/api-docs")

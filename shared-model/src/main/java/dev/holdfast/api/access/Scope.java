@@ -2,18 +2,18 @@ package dev.holdfast.api.access;
 
 import java.util.Locale;
 
-/** What a token allows. Each scope includes the ones before it. */
+/** The permissions of a token. Each scope includes the preceding ones. */
 public enum Scope {
-    /** Looking at everything. */
+    /** Reading all resources. */
     READ,
-    /** Commands that keep the declared topology: drain, maintenance, restart, probe. */
+    /** Commands that do not change the declared topology: drain, maintenance, restart, probe. */
     OPERATE,
     /** Declaring and deleting regions, clusters and nodes; overriding safety rules. */
     ADMIN,
-    /** Acting for others, as Holdfast's own services do. */
+    /** Acting on behalf of users, as Holdfast's own services do. */
     SERVICE;
 
-    /** The name of the scope as an authority of Spring Security. */
+    /** Returns the name of the scope as a Spring Security authority. */
     public String authority() {
         return "SCOPE_" + name().toLowerCase(Locale.ROOT);
     }

@@ -7,7 +7,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Finds the holder of a token. Only hashes are kept and compared, so neither memory nor timing tells a token. Immutable.
+ * Looks up the holder of a token. Only hashes are stored and compared, so neither memory contents nor timing reveal a
+ * token. Immutable.
  */
 public final class TokenDirectory {
 
@@ -20,13 +21,13 @@ public final class TokenDirectory {
                 .collect(Collectors.toUnmodifiableMap(AccessSettings.Token::sha256, Function.identity()));
     }
 
-    /** The holder of {@code token}; empty when nobody has it. */
+    /** Returns the holder of {@code token}; empty if the token is unknown. */
     public Optional<TokenHolder> lookup(String token) {
         return Optional.ofNullable(byHash.get(sha256(token)))
                 .map(found -> new TokenHolder(found.name(), found.scopes()));
     }
 
-    /** SHA-256 of {@code text} as 64 hexadecimal digits. */
+    /** Returns the SHA-256 of {@code text} as 64 hexadecimal digits. */
     public static String sha256(String text) {
         return Digest.of(text, SHA256_BYTES);
     }

@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** Who holds a token, and what it allows. */
+/** The name and scopes of a token's holder. */
 public record TokenHolder(String name, Set<Scope> scopes) {
 
     public TokenHolder {
         scopes = Set.copyOf(scopes);
     }
 
-    public boolean allows(Scope wanted) {
-        return scopes.stream().anyMatch(scope -> scope.includes(wanted));
+    public boolean allows(Scope required) {
+        return scopes.stream().anyMatch(scope -> scope.includes(required));
     }
 
-    /** The authorities of all scopes it has, included ones too. */
+    /** Returns the authorities of all granted and implied scopes. */
     public List<String> authorities() {
         return Arrays.stream(Scope.values())
                 .filter(this::allows)

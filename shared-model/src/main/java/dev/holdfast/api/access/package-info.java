@@ -1,4 +1,4 @@
-/** Who may do what: bearer tokens, their scopes, and the scope that a request needs. */
+/** Authorization: bearer tokens, their scopes, and the scope that each request requires. */
 @NullMarked
 package dev.holdfast.api.access;
 

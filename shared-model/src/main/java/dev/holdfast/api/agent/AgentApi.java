@@ -7,33 +7,33 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/** What failover-service asks of an agent; served by each agent for its node. */
+/** The API that each node agent serves to failover-service. */
 @HttpExchange("/api/v1/agent")
 public interface AgentApi {
 
     /**
-     * The state of the node.
+     * Returns the state of the node, optionally as a long poll.
      *
-     * @param epoch of the cluster as the caller knows it; asked by a service, it tells the agent that the control plane is
-     *     there, and, when it is the agent's own, that the node's role still holds; empty when the caller doesn't know it
-     * @param known the state that the caller has been told last; the agent answers as soon as PostgreSQL is in another one
-     * @param holdMillis for how long it may hold its answer back otherwise, in milliseconds
+     * @param epoch the cluster's epoch as known to the caller; empty if unknown. In a request from a service, it shows
+     *     that the control plane is reachable and, if it equals the agent's epoch, confirms the node's role
+     * @param knownState the last state that the caller received; the agent responds as soon as the state differs
+     * @param holdMillis the maximum time to wait for a state change, in milliseconds
      */
     @GetExchange("/state")
     AgentReport state(
             @RequestParam Optional<Long> epoch,
-            @RequestParam Optional<PostgresState> known,
+            @RequestParam Optional<PostgresState> knownState,
             @RequestParam Optional<Integer> holdMillis);
 
-    /** Gives an order, and waits a short time for it to be done; repeat it while the answer says IN_PROGRESS. */
-    @PostExchange("/orders")
-    OrderAnswer order(@RequestBody AgentOrder order);
+    /** Sends a command and waits briefly for it to complete. Repeat the call while the outcome is IN_PROGRESS. */
+    @PostExchange("/commands")
+    CommandResponse execute(@RequestBody AgentCommand command);
 
-    /** Runs a check, and answers when it has returned or failed, which takes up to twice its timeout. */
+    /** Runs a consistency check and responds when it completes or fails, which takes up to twice its timeout. */
     @PostExchange("/checks")
-    CheckAnswer check(@RequestBody CheckRequest request);
+    CheckResponse check(@RequestBody CheckRequest request);
 
-    /** Has the server read its configuration files anew, and answers what it took of them. */
+    /** Reloads the server's configuration files and returns the result. */
     @PostExchange("/reload")
-    ReloadAnswer reload(@RequestBody ReloadRequest request);
+    ReloadResponse reload(@RequestBody ReloadRequest request);
 }

@@ -2,13 +2,13 @@ package dev.holdfast.api.agent;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.replication.Exposure;
+import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.NodeParameters;
-import dev.holdfast.model.replication.OrderNumber;
-import dev.holdfast.model.replication.Position;
 import dev.holdfast.model.replication.Promotable;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
@@ -18,32 +18,32 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The state of a node as its agent knows it.
+ * The state of a node as reported by its agent.
  *
- * @param instance another one after each start of the agent
- * @param sequence grows with each report of an instance
- * @param uptime of the agent, by a clock that also counts while the machine is suspended
- * @param accepted the highest order number that the agent has persisted; it refuses lower ones
- * @param lastOrder how the last order went, without a report of its own; empty before the first
- * @param role empty while it isn't known: PostgreSQL doesn't run, and no order has given it one
- * @param promotable how far a standby is on the way to becoming the primary
- * @param stoppedCleanly PostgreSQL doesn't run and ended with a shutdown checkpoint
- * @param position up to where the log is flushed here; of a stopped server known only when it stopped cleanly, and of a
- *     standby only once it is consistent
- * @param forkedAt where the timeline of {@code position} began
- * @param upstream the node from which a standby receives now; empty when from nobody
- * @param sender what a primary says of its synchronous replication; empty for others
- * @param clonedBy the number of the order that made the present data directory by a clone; empty for an original one
- * @param replayed up to where a standby has applied the log
- * @param standbys that receive from this server, as it shows them
- * @param systemIdentifier of the database system; the same on all nodes of a cluster
+ * @param instance an ID that changes each time the agent starts
+ * @param sequence increases with each report of an instance
+ * @param uptime the agent's uptime, on a clock that also advances while the machine is suspended
+ * @param acceptedToken the highest fencing token that the agent has persisted; it rejects lower tokens
+ * @param lastCommand the result of the last command, without a nested report; empty before the first command
+ * @param role empty while unknown, that is, PostgreSQL is not running and no command has assigned a role
+ * @param promotable how far a standby has been prepared for promotion
+ * @param stoppedCleanly whether PostgreSQL is stopped and wrote a shutdown checkpoint
+ * @param position the WAL flush position; known for a stopped server only after a clean shutdown, and for a standby
+ *     only once it is consistent
+ * @param forkedAt the LSN at which the timeline of {@code position} began
+ * @param upstream the node from which a standby currently streams; empty if there is none
+ * @param sender the synchronous replication status of a primary; empty for other nodes
+ * @param clonedBy the fencing token of the command that cloned the current data directory; empty if it is not a clone
+ * @param replayed the replay LSN of a standby
+ * @param standbys the standbys that stream from this server, as the server reports them
+ * @param systemIdentifier the database system identifier, which is the same on all nodes of a cluster
  * @param serverVersion such as {@code 180001}
- * @param lastFreeze the last time that the agent found itself or its clocks stopped or moved
- * @param keptDirectories data directories that were replaced and are still kept
- * @param slots for standbys, by name, that agents have made on this server
- * @param parameters which of the declared parameters the server has
- * @param restartedFor the id of the last restart that was ordered, once a server runs that was started since; else empty
- * @param exposure what others may lack of its writes
+ * @param lastPause the last process pause or clock jump that the agent detected
+ * @param retainedDirectories replaced data directories that are still retained
+ * @param slots the names of the standby replication slots that agents have created on this server
+ * @param parameters which of the declared parameters are applied on the server
+ * @param lastRestartId the ID of the last requested restart, once a server started after it is running; otherwise empty
+ * @param exposure information about writes that other nodes may lack
  */
 public record AgentReport(
         String instance,
@@ -51,32 +51,32 @@ public record AgentReport(
         Duration uptime,
         ClusterId cluster,
         NodeId node,
-        OrderNumber accepted,
-        Optional<OrderAnswer> lastOrder,
+        FencingToken acceptedToken,
+        Optional<CommandResponse> lastCommand,
         PostgresState state,
         Optional<String> stateDetail,
         Optional<PostgresRole> role,
         Promotable promotable,
         boolean stoppedCleanly,
-        Optional<Position> position,
+        Optional<WalPosition> position,
         Optional<Lsn> forkedAt,
         Optional<NodeId> upstream,
         Optional<Sender> sender,
-        Optional<OrderNumber> clonedBy,
+        Optional<FencingToken> clonedBy,
         Optional<Lsn> replayed,
         List<StandbyView> standbys,
         Optional<String> systemIdentifier,
         Optional<Integer> serverVersion,
-        Optional<Freeze> lastFreeze,
-        List<String> keptDirectories,
-        Optional<String> restartedFor,
+        Optional<ProcessPause> lastPause,
+        List<String> retainedDirectories,
+        Optional<String> lastRestartId,
         Optional<NodeParameters> parameters,
         List<String> slots,
-        Exposure exposure) {
+        DataLossExposure exposure) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public AgentReport {
-        lastOrder = requireNonNullElse(lastOrder, Optional.empty());
+        lastCommand = requireNonNullElse(lastCommand, Optional.empty());
         stateDetail = requireNonNullElse(stateDetail, Optional.empty());
         role = requireNonNullElse(role, Optional.empty());
         promotable = requireNonNullElse(promotable, Promotable.NO);
@@ -89,33 +89,33 @@ public record AgentReport(
         standbys = List.copyOf(requireNonNullElse(standbys, List.of()));
         systemIdentifier = requireNonNullElse(systemIdentifier, Optional.empty());
         serverVersion = requireNonNullElse(serverVersion, Optional.empty());
-        lastFreeze = requireNonNullElse(lastFreeze, Optional.empty());
-        keptDirectories = List.copyOf(requireNonNullElse(keptDirectories, List.of()));
-        restartedFor = requireNonNullElse(restartedFor, Optional.empty());
+        lastPause = requireNonNullElse(lastPause, Optional.empty());
+        retainedDirectories = List.copyOf(requireNonNullElse(retainedDirectories, List.of()));
+        lastRestartId = requireNonNullElse(lastRestartId, Optional.empty());
         parameters = requireNonNullElse(parameters, Optional.empty());
         slots = List.copyOf(requireNonNullElse(slots, List.of()));
-        exposure = requireNonNullElse(exposure, Exposure.NONE);
+        exposure = requireNonNullElse(exposure, DataLossExposure.NONE);
     }
 
     /**
-     * What a primary knows of its synchronous replication.
+     * The synchronous replication status of a primary.
      *
-     * @param inForce the settings that every WAL sender has taken up; older ones are in force nowhere any more
-     * @param since the end of the log when they came into force
-     * @param flushed up to where each connected standby has flushed
+     * @param effective the settings that every WAL sender has applied; older settings are no longer in effect
+     * @param since the end of WAL when the settings took effect
+     * @param flushed the flush LSN of each connected standby
      */
-    public record Sender(Synchronous inForce, Lsn since, Map<NodeId, Lsn> flushed) {
+    public record Sender(SyncQuorum effective, Lsn since, Map<NodeId, Lsn> flushed) {
         public Sender {
             flushed = Map.copyOf(flushed);
         }
     }
 
     /**
-     * A gap in the agent's own time.
+     * A pause of the agent process, or a jump of its clock.
      *
-     * @param at when it was noticed
-     * @param lasted how long nothing ran
-     * @param clockMovedBy how far the wall clock moved beyond that; negative when it was set back
+     * @param at when it was detected
+     * @param duration how long the process did not run
+     * @param clockMovedBy how far the wall clock moved in addition; negative if it was set back
      */
-    public record Freeze(Instant at, Duration lasted, Duration clockMovedBy) {}
+    public record ProcessPause(Instant at, Duration duration, Duration clockMovedBy) {}
 }

@@ -14,10 +14,10 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * Asks an agent what a check returns on its node. It changes nothing, and no order waits for it.
+ * A request to run a consistency check on an agent's node. It is read-only and does not block commands.
  *
- * @param timeout of the query, and again of the wait before it
- * @param after of a standby: up to where it has to have applied the log before; empty for the primary
+ * @param timeout applies separately to the query and to the wait before it
+ * @param after the LSN that a standby must replay before the query runs; empty for the primary
  */
 public record CheckRequest(
         @NotNull ClusterId cluster,
@@ -29,7 +29,7 @@ public record CheckRequest(
 
         Optional<Lsn> after) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public CheckRequest {
         after = requireNonNullElse(after, Optional.empty());
     }

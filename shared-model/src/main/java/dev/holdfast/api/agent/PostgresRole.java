@@ -1,6 +1,6 @@
 package dev.holdfast.api.agent;
 
-/** What a PostgreSQL server is to its cluster. */
+/** The replication role of a PostgreSQL server. */
 public enum PostgresRole {
     PRIMARY,
     STANDBY

@@ -1,19 +1,21 @@
 package dev.holdfast.api.agent;
 
-/** What an agent knows of its PostgreSQL. */
+/** The state of a PostgreSQL server as observed by its agent. */
 public enum PostgresState {
     /** There is no data directory yet. */
     ABSENT,
-    /** Stopped in good order. */
+    /** Shut down cleanly. */
     STOPPED,
-    /** The process runs, and hasn't come up yet or is stopping. */
+    /** The process is running but is still starting up or is shutting down. */
     STARTING,
-    /** It is up. If it doesn't answer its agent, a report has no position. */
+    /** The server is up. If it does not respond to its agent, the report has no position. */
     RUNNING,
-    /** It is up, and clients are kept out: until the synchronous standbys have caught up, or because of a freeze. */
+    /**
+     * The server is up but rejects clients, either until the synchronous standbys catch up or after a process pause.
+     */
     CLOSED,
-    /** Stopped by an order, or by the agent itself; only an order starts it again. */
+    /** Stopped by a command or by the agent itself. Only a command starts the server again. */
     FENCED,
-    /** The process ended without being asked to. */
+    /** The process exited unexpectedly. */
     CRASHED
 }

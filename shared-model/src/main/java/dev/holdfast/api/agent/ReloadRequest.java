@@ -4,6 +4,6 @@ import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import jakarta.validation.constraints.NotNull;
 
-/** Asks an agent to have its server read its configuration files anew. It changes no role, and no order waits for it. */
+/** A request to reload the configuration files of an agent's server. It changes no role and does not block commands. */
 public record ReloadRequest(
         @NotNull ClusterId cluster, @NotNull NodeId node) {}

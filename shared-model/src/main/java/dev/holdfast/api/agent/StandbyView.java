@@ -6,12 +6,12 @@ import dev.holdfast.model.replication.Lsn;
 import java.util.Optional;
 
 /**
- * A standby as its primary sees it.
+ * A standby as reported by its primary.
  *
- * @param name by which it connects: its node id
+ * @param name the name with which the standby connects, which is its node ID
  * @param state such as {@code streaming} or {@code catchup}
  * @param syncState {@code async}, {@code potential}, {@code sync} or {@code quorum}
- * @param silentMillis since its last reply, by the primary's agent's monotonic clock
+ * @param millisSinceLastReply the time since the last reply, on the monotonic clock of the primary's agent
  */
 public record StandbyView(
         String name,
@@ -21,9 +21,9 @@ public record StandbyView(
         Optional<Lsn> written,
         Optional<Lsn> flushed,
         Optional<Lsn> replayed,
-        long silentMillis) {
+        long millisSinceLastReply) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public StandbyView {
         sent = requireNonNullElse(sent, Optional.empty());
         written = requireNonNullElse(written, Optional.empty());

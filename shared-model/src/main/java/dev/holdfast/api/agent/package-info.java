@@ -1,4 +1,4 @@
-/** Orders to the agents beside PostgreSQL nodes, what they answer, and what they report. */
+/** Commands to the agents of PostgreSQL nodes, and the agents' responses and reports. */
 @NullMarked
 package dev.holdfast.api.agent;
 

@@ -10,35 +10,37 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PutExchange;
 
-/** What region-service asks of the agent of a host. */
+/** The API that each host agent serves to region-service. */
 @HttpExchange("/api/v1/host/instances")
 public interface HostApi {
 
     /**
-     * The header by which a caller names the host that it means. Another host's agent, which may have got its address, then refuses the
-     * request. A client sends it with each one.
+     * Names the intended host, so that another host's agent that has taken over the address rejects the request.
+     * Clients send it with every request.
      */
     String HOST_HEADER = "Holdfast-Host";
 
-    /** Every instance that the agent was told to run, or to end within the last day. */
+    /** Returns all instances that the agent was asked to run, including those terminated within the last day. */
     @GetExchange
     List<InstanceReport> instances();
 
     /**
-     * Has the instance run until it is ended, whatever happens to its process or to the agent. Repeating the order changes nothing; another
-     * one for the same instance is refused, and so is one for an instance that was ended: an order that was long on its way starts nothing.
+     * Runs the instance until it is terminated, across failures of its process or of the agent. Idempotent. A different
+     * spec for the same instance is rejected. A request for a terminated instance is also rejected, so a delayed
+     * request cannot start it again.
      */
     @PutExchange("/{id}")
-    InstanceReport run(@PathVariable NodeId id, @RequestBody InstanceOrder order);
+    InstanceReport run(@PathVariable NodeId id, @RequestBody InstanceSpec spec);
 
     /**
-     * Ends the instance: its processes are asked to, and killed when the order's {@code stopTimeout} has passed. Answers at once; repeat it
-     * until the answer says {@link InstanceReport.State#ENDED}. An instance that the agent doesn't know has ended.
+     * Terminates the instance. Its processes are asked to stop and are killed after the spec's {@code stopTimeout}.
+     * Returns immediately; repeat the call until the state is {@link InstanceReport.State#TERMINATED}. An unknown instance
+     * is reported as terminated.
      */
     @DeleteExchange("/{id}")
-    InstanceReport end(@PathVariable NodeId id);
+    InstanceReport terminate(@PathVariable NodeId id);
 
-    /** The last lines that the instance's processes have written, oldest first, 1 to 1000. */
+    /** Returns the last 1 to 1000 lines of the instance's output, oldest first. */
     @GetExchange("/{id}/output")
     List<String> output(@PathVariable NodeId id, @RequestParam int lines);
 }

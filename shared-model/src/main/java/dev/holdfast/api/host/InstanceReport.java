@@ -8,36 +8,36 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How an instance stands on its host.
+ * The status of an instance on its host.
  *
- * @param since when it got into that state, by the host's clock
- * @param restarts how often its process has ended by itself and was started again
- * @param cpu time that its processes have used since they were started; empty while none runs
- * @param detail why it isn't running, in words for people; empty when there is nothing to say
+ * @param since when the instance entered the state, on the host's clock
+ * @param restarts how many times the process has exited and been restarted
+ * @param cpu the CPU time used since the processes started; empty while none is running
+ * @param detail a human-readable reason why the instance is not running, if any
  */
 public record InstanceReport(
         NodeId id, State state, Instant since, int restarts, Optional<Duration> cpu, Optional<String> detail) {
 
-    /** What the agent does with it. */
+    /** The lifecycle state of an instance. */
     public enum State {
-        /** The artifact is being downloaded, or waits for another attempt. */
+        /** The artifact is being downloaded, or the download is waiting for a retry. */
         FETCHING,
         RUNNING,
-        /** Its process has ended by itself, or couldn't be started, and is started again after a pause that grows. */
+        /** The process exited or failed to start, and is restarted after an increasing backoff. */
         RESTARTING,
-        /** Its process was asked to end, and still runs. */
-        ENDING,
-        /** It has no process and gets none. */
-        ENDED
+        /** The process was asked to stop and is still running. */
+        TERMINATING,
+        /** The instance has no process and will not be restarted. */
+        TERMINATED
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public InstanceReport {
         cpu = requireNonNullElse(cpu, Optional.empty());
         detail = requireNonNullElse(detail, Optional.empty());
     }
 
-    /** Nobody has looked at what it uses. */
+    /** Creates a report without CPU usage. */
     public InstanceReport(NodeId id, State state, Instant since, int restarts, Optional<String> detail) {
         this(id, state, since, restarts, Optional.empty(), detail);
     }

@@ -1,4 +1,4 @@
-/** What region-service and the agents of hosts tell one another. */
+/** The protocol between region-service and the host agents. */
 @NullMarked
 package dev.holdfast.api.host;
 

@@ -20,9 +20,9 @@ import tools.jackson.databind.ser.std.StdSerializer;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * One way to read and write documents, everywhere: strict (unknown members, duplicate keys, wrong types and trailing
- * text are errors) and with durations as people write them ({@code 500ms}, {@code 2s}; ISO-8601 is read too). Only what the store
- * holds may have unknown members.
+ * The shared JSON and YAML configuration. Parsing is strict: unknown fields, duplicate keys, wrong types and trailing
+ * text are errors. Durations use a short form ({@code 500ms}, {@code 2s}); ISO-8601 is also accepted. Only documents in
+ * the store may contain unknown fields.
  */
 public final class HoldfastJson {
 
@@ -33,12 +33,12 @@ public final class HoldfastJson {
     }
 
     public static YAMLMapper yamlMapper() {
-        return configure(YAMLMapper.builder(new AliasFreeYaml())).build();
+        return configure(YAMLMapper.builder(new AliasRejectingYamlFactory())).build();
     }
 
-    /** Makes a mapper of any format strict and teaches it the project's types. */
+    /** Enables strict parsing and registers the project's types on a mapper of any format. */
     public static <B extends MapperBuilder<?, B>> B configure(B builder) {
-        return builder.addModule(durations())
+        return builder.addModule(durationModule())
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -51,7 +51,7 @@ public final class HoldfastJson {
                         inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_ABSENT));
     }
 
-    private static SimpleModule durations() {
+    private static SimpleModule durationModule() {
         return new SimpleModule("holdfast-durations")
                 .addSerializer(Duration.class, new DurationWriter())
                 .addDeserializer(Duration.class, new DurationReader());
@@ -65,10 +65,10 @@ public final class HoldfastJson {
 
         @Override
         public void serialize(Duration value, JsonGenerator generator, SerializationContext context) {
-            generator.writeString(written(value));
+            generator.writeString(format(value));
         }
 
-        private static String written(Duration value) {
+        private static String format(Duration value) {
             long millis = value.toMillis();
             if (!Duration.ofMillis(millis).equals(value)) {
                 return value.toString();
@@ -85,16 +85,18 @@ public final class HoldfastJson {
 
         @Override
         public Duration deserialize(JsonParser parser, DeserializationContext context) {
-            String written = parser.getString();
+            String text = parser.getString();
             if (parser.currentToken().isScalarValue() && !parser.currentToken().isNumeric()) {
                 try {
-                    return DurationStyle.detectAndParse(written);
+                    return DurationStyle.detectAndParse(text);
                 } catch (IllegalArgumentException | ArithmeticException e) {
-                    // Falls through to the message that says how a duration is written.
+                    // Fall through to the error that explains the duration format.
                 }
             }
             throw context.weirdStringException(
-                    written, Duration.class, "a duration is a number and a unit, such as \"500ms\", \"2s\" or \"5m\"");
+                    text,
+                    Duration.class,
+                    "a duration must be a number and a unit, such as \"500ms\", \"2s\" or \"5m\"");
         }
     }
 }

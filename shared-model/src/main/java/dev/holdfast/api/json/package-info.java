@@ -1,4 +1,4 @@
-/** How documents and views are read and written as JSON and YAML. */
+/** JSON and YAML serialization of requests and views. */
 @NullMarked
 package dev.holdfast.api.json;
 

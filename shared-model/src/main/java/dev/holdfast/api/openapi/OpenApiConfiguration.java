@@ -32,8 +32,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * Describes a service's API: bearer tokens, and value types as they are written. Every service imports it, so that the
- * same type has the same schema everywhere.
+ * Adds bearer authentication and the schemas of value types to a service's OpenAPI document. Every service imports it,
+ * so that each type has the same schema everywhere.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(OpenAPI.class)

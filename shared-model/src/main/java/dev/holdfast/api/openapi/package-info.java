@@ -1,4 +1,4 @@
-/** How the services describe their APIs. */
+/** The OpenAPI configuration that all services share. */
 @NullMarked
 package dev.holdfast.api.openapi;
 

@@ -16,44 +16,44 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
-/** Turns what Jackson says of a document into a problem that names the field and the fix. */
+/** Converts Jackson errors to problems that name the field and the remedy. */
 public final class DocumentProblems {
 
-    private static final int MAX_QUOTED = 80;
+    private static final int MAX_QUOTED_LENGTH = 80;
 
-    /** Stands in some of the parsers' messages, and tells the author of a document nothing. */
+    /** Matches exception names in parser messages, which are of no use to the author of a document. */
     private static final Pattern EXCEPTION_NAME = Pattern.compile("\\(?([a-z]\\w*\\.)+[A-Z]\\w*Exception\\)?:?\\s*");
 
-    /** A name that can be read in a path as it is; of another the reader would see nothing, or not where it ends. */
+    /** Matches names that need no quotes in a path. Other names could be invisible or have an ambiguous end. */
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}\\p{N}_$/:@-]+");
 
     private DocumentProblems() {}
 
-    /** The problem behind {@code e}: malformed, an unknown field, or a value of the wrong form. */
+    /** Returns the problem for {@code e}: a malformed document, an unknown field, or an invalid value. */
     public static ProblemException of(JacksonException e) {
         return switch (e) {
             case UnrecognizedPropertyException unknown -> unknownField(unknown);
             case ValueInstantiationException rejected ->
-                ProblemException.ofField(ProblemCode.INVALID_VALUE, path(rejected), rejection(rejected));
+                ProblemException.ofField(ProblemCode.INVALID_VALUE, path(rejected), rejectionMessage(rejected));
             case MismatchedInputException mismatch ->
                 ProblemException.ofField(
                         ProblemCode.INVALID_VALUE,
                         path(mismatch),
                         mismatch.getPath().isEmpty()
-                                ? "must be one object, with nothing after it"
-                                : mustBe(mismatch.getTargetType()));
+                                ? "must be a single object without trailing content"
+                                : expectedTypeMessage(mismatch.getTargetType()));
             case DatabindException other
             when !other.getPath().isEmpty() ->
-                ProblemException.ofField(ProblemCode.INVALID_VALUE, path(other), "has the wrong form");
-            default -> ProblemException.ofField(ProblemCode.MALFORMED_DOCUMENT, path(e), malformed(e));
+                ProblemException.ofField(ProblemCode.INVALID_VALUE, path(other), "has an invalid format");
+            default -> ProblemException.ofField(ProblemCode.MALFORMED_DOCUMENT, path(e), malformedMessage(e));
         };
     }
 
     private static ProblemException unknownField(UnrecognizedPropertyException e) {
         String known =
                 e.getKnownPropertyIds() == null || e.getKnownPropertyIds().isEmpty()
-                        ? "no fields are known here"
-                        : "known here: "
+                        ? "no fields are allowed here"
+                        : "allowed fields: "
                                 + e.getKnownPropertyIds().stream()
                                         .map(String::valueOf)
                                         .sorted()
@@ -61,16 +61,16 @@ public final class DocumentProblems {
         return ProblemException.ofField(ProblemCode.UNKNOWN_FIELD, path(e), "is not a known field; " + known);
     }
 
-    private static String rejection(ValueInstantiationException e) {
+    private static String rejectionMessage(ValueInstantiationException e) {
         for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof IllegalArgumentException && cause.getMessage() != null) {
                 return cause.getMessage();
             }
         }
-        return mustBe(e.getType() == null ? null : e.getType().getRawClass());
+        return expectedTypeMessage(e.getType() == null ? null : e.getType().getRawClass());
     }
 
-    private static String mustBe(@Nullable Class<?> type) {
+    private static String expectedTypeMessage(@Nullable Class<?> type) {
         if (type == null) {
             return "has the wrong type";
         }
@@ -84,7 +84,7 @@ public final class DocumentProblems {
                             .collect(Collectors.joining(", "));
         }
         if (type == Integer.class || type == int.class || type == Long.class || type == long.class) {
-            return "must be a whole number";
+            return "must be an integer";
         }
         if (Number.class.isAssignableFrom(type) || type == double.class) {
             return "must be a number";
@@ -98,25 +98,25 @@ public final class DocumentProblems {
         if ((type.isRecord() && type.getRecordComponents().length > 1) || Map.class.isAssignableFrom(type)) {
             return "must be an object";
         }
-        return "must be text";
+        return "must be a string";
     }
 
-    private static String malformed(JacksonException e) {
+    private static String malformedMessage(JacksonException e) {
         TokenStreamLocation at = e.getLocation();
-        String where = at == null || at.getLineNr() < 1
+        String location = at == null || at.getLineNr() < 1
                 ? ""
                 : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
         String firstLine =
                 String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
-        String what = EXCEPTION_NAME.matcher(firstLine).replaceAll("");
-        return "is neither the JSON nor the YAML that was promised" + where + ": " + quoted(what);
+        String reason = EXCEPTION_NAME.matcher(firstLine).replaceAll("");
+        return "is not valid JSON or YAML for the declared content type" + location + ": " + truncate(reason);
     }
 
-    private static String quoted(String text) {
-        return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "…";
+    private static String truncate(String text) {
+        return text.length() <= MAX_QUOTED_LENGTH ? text : text.substring(0, MAX_QUOTED_LENGTH) + "…";
     }
 
-    /** The path of the field, such as {@code nodes[2].address}; {@code (document)} for the document itself. */
+    /** Returns the path of the field, such as {@code nodes[2].address}, or {@code (document)} for the root. */
     private static String path(JacksonException e) {
         List<JacksonException.Reference> references = e.getPath();
         StringBuilder path = new StringBuilder();
@@ -124,16 +124,16 @@ public final class DocumentProblems {
             if (reference.getPropertyName() == null) {
                 path.append('[').append(reference.getIndex()).append(']');
             } else {
-                path.append(path.isEmpty() ? "" : ".").append(name(reference.getPropertyName()));
+                path.append(path.isEmpty() ? "" : ".").append(formatName(reference.getPropertyName()));
             }
         }
         return path.isEmpty() ? "(document)" : path.toString();
     }
 
-    private static String name(String property) {
+    private static String formatName(String property) {
         if (PLAIN_NAME.matcher(property).matches()) {
-            return quoted(property);
+            return truncate(property);
         }
-        return "\"" + new String(JsonStringEncoder.getInstance().quoteAsCharArray(quoted(property))) + "\"";
+        return "\"" + new String(JsonStringEncoder.getInstance().quoteAsCharArray(truncate(property))) + "\"";
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.api.problem;
 
 /**
- * What is wrong with one field.
+ * A validation error for one field.
  *
- * @param field its path in the document, such as {@code nodes[2].address}, or the name of a parameter or header
- * @param message what it must be, for people
+ * @param field the path in the document, such as {@code nodes[2].address}, or the name of a parameter or header
+ * @param message a human-readable description of the requirement
  */
 public record FieldError(String field, String message) {}

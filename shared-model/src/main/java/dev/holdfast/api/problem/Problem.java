@@ -1,17 +1,17 @@
 package dev.holdfast.api.problem;
 
-import dev.holdfast.model.replication.Refusal;
+import dev.holdfast.model.replication.Rejection;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A problem as it goes over the wire, media type {@code application/problem+json} (RFC 9457).
+ * A problem details response with media type {@code application/problem+json} (RFC 9457).
  *
- * @param type {@code urn:holdfast:problem:} and the code
- * @param detail what happened and what to do about it, for people
- * @param errors the fields at fault; empty when no single field is
- * @param refusal with {@code failover-refused}: what speaks against it
- * @param traceId finds the request in the logs
+ * @param type {@code urn:holdfast:problem:} followed by the code
+ * @param detail a human-readable description of the error and the remedy
+ * @param errors the invalid fields; empty if the problem is not specific to a field
+ * @param rejection the rejection code, if the problem is {@code failover-rejected}
+ * @param traceId identifies the request in the logs
  */
 public record Problem(
         String type,
@@ -20,7 +20,7 @@ public record Problem(
         String detail,
         ProblemCode code,
         List<FieldError> errors,
-        Optional<Refusal.Code> refusal,
+        Optional<Rejection.Code> rejection,
         Optional<String> traceId) {
 
     public static final String MEDIA_TYPE = "application/problem+json";
@@ -42,7 +42,7 @@ public record Problem(
                 thrown.detail(),
                 code,
                 thrown.errors(),
-                thrown.refusal(),
+                thrown.rejection(),
                 traceId);
     }
 }

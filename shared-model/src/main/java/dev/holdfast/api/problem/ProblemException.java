@@ -1,10 +1,12 @@
 package dev.holdfast.api.problem;
 
-import dev.holdfast.model.replication.Refusal;
+import dev.holdfast.model.replication.Rejection;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends a request with a problem. Thrown inside a change of the store, it also rolls that change back. */
+/**
+ * Fails a request with a problem response. If thrown inside a store transaction, it also rolls the transaction back.
+ */
 public class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -13,7 +15,7 @@ public class ProblemException extends RuntimeException {
 
     private final transient List<FieldError> errors;
 
-    private final transient Optional<Refusal.Code> refusal;
+    private final transient Optional<Rejection.Code> rejection;
 
     public ProblemException(ProblemCode code, String detail) {
         this(code, detail, List.of());
@@ -23,20 +25,21 @@ public class ProblemException extends RuntimeException {
         this(code, detail, errors, Optional.empty());
     }
 
-    private ProblemException(ProblemCode code, String detail, List<FieldError> errors, Optional<Refusal.Code> refusal) {
+    private ProblemException(
+            ProblemCode code, String detail, List<FieldError> errors, Optional<Rejection.Code> rejection) {
         super(detail);
         this.code = code;
         this.errors = List.copyOf(errors);
-        this.refusal = refusal;
+        this.rejection = rejection;
     }
 
-    /** The answer to a request that the state of a primary doesn't allow. */
-    public static ProblemException refused(Refusal refusal) {
+    /** Creates the problem for a request that the state of the primary does not allow. */
+    public static ProblemException rejected(Rejection rejection) {
         return new ProblemException(
-                ProblemCode.FAILOVER_REFUSED, refusal.reason() + ".", List.of(), Optional.of(refusal.code()));
+                ProblemCode.FAILOVER_REJECTED, rejection.reason() + ".", List.of(), Optional.of(rejection.code()));
     }
 
-    /** A problem with one field, whose message is the detail as well. */
+    /** Creates a problem for one field. The message is also used as the detail. */
     public static ProblemException ofField(ProblemCode code, String field, String message) {
         return new ProblemException(code, field + ": " + message, List.of(new FieldError(field, message)));
     }
@@ -53,8 +56,8 @@ public class ProblemException extends RuntimeException {
         return errors;
     }
 
-    /** What speaks against it, where the state of a primary does. */
-    public Optional<Refusal.Code> refusal() {
-        return refusal;
+    /** Returns the rejection code, if the state of the primary caused the problem. */
+    public Optional<Rejection.Code> rejection() {
+        return rejection;
     }
 }

@@ -1,4 +1,4 @@
-/** How every service answers when a request can't be served: RFC 9457 problem details with stable codes. */
+/** The error responses of all services: RFC 9457 problem details with stable codes. */
 @NullMarked
 package dev.holdfast.api.problem;
 

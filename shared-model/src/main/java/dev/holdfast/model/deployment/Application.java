@@ -5,16 +5,17 @@ import dev.holdfast.model.topology.ClusterId;
 import java.util.List;
 
 /**
- * What runs on the nodes of a cluster. The cluster says how it is reached and checked, and its deployments make the nodes.
+ * An application that runs on the nodes of a cluster. The cluster defines routing and health checks, and deployments
+ * create the nodes.
  *
- * @param cluster whose id is also the application's
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param cluster the cluster, whose ID is also the application's ID
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record Application(ClusterId cluster, ApplicationSettings settings, Revision version) {
 
-    /** The same with as many instances as these say, where their number follows the load. */
-    public Application at(List<Scale> scales) {
-        return new Application(cluster, settings.at(scales), version);
+    /** Returns a copy with the instance counts of {@code scales} in regions that use autoscaling. */
+    public Application withScales(List<Scale> scales) {
+        return new Application(cluster, settings.withScales(scales), version);
     }
 
     public Application withVersion(Revision newVersion) {

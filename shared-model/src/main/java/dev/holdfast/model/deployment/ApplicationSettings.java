@@ -18,25 +18,27 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * Where an application runs, and how new versions get there. Absent members take the defaults.
+ * The placement and rollout settings of an application. Omitted fields take their defaults.
  *
- * @param regions in which it runs
- * @param rollout how a deployment goes through them
- * @param stopTimeout how long an instance may take to end after it was asked to; then it is killed; default 30 s
+ * @param regions the regions in which the application runs
+ * @param rollout how a deployment proceeds through the regions
+ * @param stopTimeout the grace period before a stopping instance is killed; default 30 s
  */
 public record ApplicationSettings(
-        @NotEmpty @Size(max = 100) Map<RegionId, @NotNull @Valid InRegion> regions,
+        @NotEmpty @Size(max = 100) Map<RegionId, @NotNull @Valid RegionSettings> regions,
         @Valid RolloutPlan rollout,
 
         @DurationMin(millis = 0) @DurationMax(hours = 1) Duration stopTimeout) {
 
     /**
-     * @param nodes how many instances serve there; with {@code scaling}, how many to begin with
-     * @param environment variables that instances find there
-     * @param scaling how their number follows the load; default: not at all
-     * @param resources of each instance there; they go before those of a release
+     * The settings of an application in one region.
+     *
+     * @param nodes the number of instances; with {@code scaling}, the initial number
+     * @param environment environment variables for the instances
+     * @param scaling the autoscaling settings; default: no autoscaling
+     * @param resources the resources of each instance; these override the resources of a release
      */
-    public record InRegion(
+    public record RegionSettings(
             @NotNull @Min(0) @Max(1000) Integer nodes,
 
             @Size(max = 100) Map<@VariableName @Size(max = 253) String, @NotNull @Size(max = 4096) String> environment,
@@ -44,20 +46,20 @@ public record ApplicationSettings(
             Optional<@Valid Scaling> scaling,
             @Valid Resources resources) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
-        public InRegion {
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+        public RegionSettings {
             environment = requireNonNullElse(environment, Map.of());
             scaling = requireNonNullElse(scaling, Optional.empty());
             resources = requireNonNullElse(resources, Resources.NONE);
         }
 
-        /** Always as many. */
-        public InRegion(Integer nodes, Map<String, String> environment) {
+        /** Creates settings with a fixed number of instances. */
+        public RegionSettings(Integer nodes, Map<String, String> environment) {
             this(nodes, environment, Optional.empty(), Resources.NONE);
         }
 
-        InRegion withNodes(int count) {
-            return new InRegion(count, environment, scaling, resources);
+        RegionSettings withNodes(int count) {
+            return new RegionSettings(count, environment, scaling, resources);
         }
     }
 
@@ -67,36 +69,39 @@ public record ApplicationSettings(
         stopTimeout = requireNonNullElse(stopTimeout, Duration.ofSeconds(30));
     }
 
-    /** How many instances serve there; none where it doesn't run. */
+    /** Returns the number of instances in the region; 0 if the application does not run there. */
     public int nodesIn(RegionId region) {
-        InRegion there = regions.get(region);
-        return there == null ? 0 : there.nodes();
+        RegionSettings regional = regions.get(region);
+        return regional == null ? 0 : regional.nodes();
     }
 
-    /** What each instance gets there. */
+    /** Returns the resources of each instance in the region. */
     public Resources resourcesIn(RegionId region) {
-        InRegion there = regions.get(region);
-        return there == null ? Resources.NONE : there.resources();
+        RegionSettings regional = regions.get(region);
+        return regional == null ? Resources.NONE : regional.resources();
     }
 
-    /** The variables that instances of the release find in the region, whose own go before the release's. */
+    /**
+     * Returns the environment of the release's instances in the region. Regional variables override those of the
+     * release.
+     */
     public Map<String, String> environmentOf(Release release, RegionId region) {
         Map<String, String> environment = new HashMap<>(release.environment());
-        InRegion there = regions.get(region);
-        if (there != null) {
-            environment.putAll(there.environment());
+        RegionSettings regional = regions.get(region);
+        if (regional != null) {
+            environment.putAll(regional.environment());
         }
         return environment;
     }
 
-    /** The same with as many instances as these say, where their number follows the load. */
-    public ApplicationSettings at(List<Scale> scales) {
-        Map<RegionId, InRegion> scaled = new HashMap<>(regions);
+    /** Returns a copy with the instance counts of {@code scales} in regions that use autoscaling. */
+    public ApplicationSettings withScales(List<Scale> scales) {
+        Map<RegionId, RegionSettings> scaled = new HashMap<>(regions);
         scales.forEach(scale -> scaled.computeIfPresent(
                 scale.region(),
-                (_, there) -> there.scaling()
-                        .map(scaling -> there.withNodes(scaling.bounded(scale.nodes())))
-                        .orElse(there)));
+                (_, regional) -> regional.scaling()
+                        .map(scaling -> regional.withNodes(scaling.clamp(scale.nodes())))
+                        .orElse(regional)));
         return new ApplicationSettings(scaled, rollout, stopTimeout);
     }
 }

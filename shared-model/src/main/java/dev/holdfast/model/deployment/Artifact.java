@@ -5,10 +5,10 @@ import jakarta.validation.constraints.Pattern;
 import java.net.URI;
 
 /**
- * The file that a version is.
+ * The file of a release.
  *
- * @param url where hosts get it, {@code http} or {@code https}
- * @param sha256 its digest in hexadecimal; a file with another one is never started
+ * @param url the {@code http} or {@code https} URL from which hosts download the file
+ * @param sha256 the digest in hexadecimal; a file with a different digest is never started
  */
 public record Artifact(
         @NotNull URI url,
@@ -19,7 +19,7 @@ public record Artifact(
 
     public Artifact {
         if (url != null && !isHttp(url)) {
-            throw new IllegalArgumentException("an artifact's url begins with http:// or https:// and a host");
+            throw new IllegalArgumentException("an artifact's url must begin with http:// or https:// and a host");
         }
     }
 

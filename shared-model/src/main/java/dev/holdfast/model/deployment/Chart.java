@@ -8,10 +8,10 @@ import jakarta.validation.constraints.Size;
 import java.util.Map;
 
 /**
- * A release as a Helm chart with one Deployment.
+ * A release packaged as a Helm chart with one Deployment.
  *
  * @param archive the packaged chart, a {@code .tgz}
- * @param values over those of the chart
+ * @param values overrides for the chart's values
  */
 public record Chart(
         @NotNull @Valid Artifact archive,

@@ -11,15 +11,15 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * A release as a container that Kubernetes runs.
+ * A release packaged as a container for Kubernetes.
  *
- * @param image as Kubernetes takes it, such as {@code registry.example.com/shop:1.2} or with {@code @sha256:…}
- * @param port that it listens on
- * @param cpu that each is sure to get, as a quantity of Kubernetes such as {@code 500m}; default: none
- * @param memory that each gets and may not exceed, such as {@code 512Mi}; default: no limit
+ * @param image an image reference, such as {@code registry.example.com/shop:1.2} or one with {@code @sha256:…}
+ * @param port the port on which the container listens
+ * @param cpu the CPU request as a Kubernetes quantity, such as {@code 500m}; default: none
+ * @param memory the memory request and limit, such as {@code 512Mi}; default: no limit
  */
 public record Container(
-        @NotBlank @Size(max = 500) @Pattern(regexp = "\\S*", message = "must not have spaces")
+        @NotBlank @Size(max = 500) @Pattern(regexp = "\\S*", message = "must not contain spaces")
         String image,
 
         @NotNull @Min(1) @Max(65535) Integer port,
@@ -31,7 +31,7 @@ public record Container(
 
     static final String QUANTITY = "[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Container {
         cpu = requireNonNullElse(cpu, Optional.empty());
         memory = requireNonNullElse(memory, Optional.empty());

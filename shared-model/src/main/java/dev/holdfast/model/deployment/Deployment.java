@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A release on its way to the regions of its application, or arrived.
+ * The rollout of a release to the regions of its application, in progress or finished.
  *
- * @param number counts the application's deployments from 1; it also names the release
- * @param plan as it was when the deployment began, or as the request for it said
- * @param regions how far it is in each
- * @param outcome why it stands as it does, in words for people; empty while it runs undisturbed
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param number the sequence number within the application, starting at 1; it also identifies the release
+ * @param plan the application's plan when the deployment started, or the plan from the request
+ * @param regions the progress in each region
+ * @param outcome a human-readable reason for the current state; empty while the deployment proceeds normally
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record Deployment(
         ClusterId application,
@@ -31,7 +31,7 @@ public record Deployment(
         Optional<String> outcome,
         Revision version) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the stored document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Deployment {
         regions = Map.copyOf(regions);
         endedAt = requireNonNullElse(endedAt, Optional.empty());
@@ -47,8 +47,8 @@ public record Deployment(
                 application, number, release, plan, state, rollouts, startedBy, startedAt, endedAt, outcome, version);
     }
 
-    /** In another state, for a reason, and ended if nothing follows that state. */
-    public Deployment enters(DeploymentState next, Optional<String> why, Instant now) {
+    /** Returns a copy in the next state with the given reason. A final state also sets the end time. */
+    public Deployment transitionTo(DeploymentState next, Optional<String> reason, Instant now) {
         return new Deployment(
                 application,
                 number,
@@ -59,7 +59,7 @@ public record Deployment(
                 startedBy,
                 startedAt,
                 next.isFinal() ? Optional.of(now) : Optional.empty(),
-                why,
+                reason,
                 version);
     }
 

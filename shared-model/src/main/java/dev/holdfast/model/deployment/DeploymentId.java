@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.DnsLabel;
 
-/** Names a deployment: its application and number, such as {@code shop-12}. */
+/** Identifies a deployment by its application and number, such as {@code shop-12}. */
 public record DeploymentId(@JsonValue String value) implements Comparable<DeploymentId> {
 
     @JsonCreator

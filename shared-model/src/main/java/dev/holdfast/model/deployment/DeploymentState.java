@@ -1,20 +1,20 @@
 package dev.holdfast.model.deployment;
 
-/** How a deployment stands. */
+/** The state of a deployment. */
 public enum DeploymentState {
-    /** It goes through the regions. */
+    /** The deployment is proceeding through the regions. */
     RUNNING(false),
-    /** An operator has stopped it where it is. */
+    /** An operator has paused the deployment. */
     PAUSED(false),
-    /** A region has failed, and the others stay as they are until an operator resumes or aborts it. */
+    /** A region has failed. The other regions are unchanged until an operator resumes or aborts the deployment. */
     HALTED(false),
-    /** An operator has aborted it, or a region has failed: every region goes back to what it ran before. */
-    RETURNING(false),
+    /** An operator has aborted the deployment, or a region has failed. All regions are rolling back. */
+    ROLLING_BACK(false),
     /** Every region runs the new release. */
     SUCCEEDED(true),
-    /** Some regions run what they ran before, because the new release failed there. */
+    /** Some regions run the previous release because the new release failed there. */
     FAILED(true),
-    /** All regions run what they ran before. */
+    /** All regions run the previous release. */
     ABORTED(true);
 
     private final boolean isFinal;
@@ -23,7 +23,7 @@ public enum DeploymentState {
         this.isFinal = isFinal;
     }
 
-    /** Whether nothing follows it. */
+    /** Returns whether this is a terminal state. */
     public boolean isFinal() {
         return isFinal;
     }

@@ -6,13 +6,13 @@ import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
 
 /**
- * A machine whose agent runs instances of applications.
+ * A machine whose agent runs application instances.
  *
- * @param agent where the agent answers
- * @param address host name or address at which instances are reached, without brackets
- * @param firstPort of as many as {@code capacity} says; each instance gets one of them
- * @param capacity how many instances it runs at most; with 0 it gets no new ones, and keeps those it has
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param agent the address of the agent
+ * @param address the host name or IP address at which instances are reachable, without brackets
+ * @param firstPort the first of {@code capacity} ports; each instance is assigned one
+ * @param capacity the maximum number of instances; 0 prevents new instances and keeps existing ones
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record Host(
         HostId id,

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.holdfast.model.topology.DnsLabel;
 
-/** Names a host: a DNS label. */
+/** Identifies a host. The value is a DNS label. */
 public record HostId(@JsonValue String value) implements Comparable<HostId> {
 
     @JsonCreator

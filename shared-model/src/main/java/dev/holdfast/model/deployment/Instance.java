@@ -7,12 +7,12 @@ import dev.holdfast.model.topology.RegionId;
 import java.time.Instant;
 
 /**
- * One running copy of a release, or one that is to be. It is a node of its application's cluster.
+ * A running or planned copy of a release. Each instance is a node of its application's cluster.
  *
  * @param release the number of its deployment
- * @param port that it listens on, of its host
- * @param since when it was given its state
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param port the host port on which it listens
+ * @param since when it entered its state
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record Instance(
         NodeId node,
@@ -25,17 +25,17 @@ public record Instance(
         Instant since,
         Revision version) {
 
-    /** What is wanted of it. */
+    /** The desired state of an instance. */
     public enum State {
-        /** It runs. */
+        /** The instance should be running. */
         RUNNING,
-        /** It gets no new requests and runs on until those that it has are answered. */
+        /** The instance receives no new requests and runs until its in-flight requests complete. */
         DRAINING,
-        /** It ends; when its host says that it has, it is forgotten. */
+        /** The instance is being terminated. It is deleted when its host confirms the termination. */
         STOPPING
     }
 
-    public Instance enters(State next, Instant now) {
+    public Instance transitionTo(State next, Instant now) {
         return new Instance(node, application, release, region, host, port, next, now, version);
     }
 

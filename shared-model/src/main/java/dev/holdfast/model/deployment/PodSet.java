@@ -7,29 +7,29 @@ import dev.holdfast.model.topology.RegionId;
 import java.util.Set;
 
 /**
- * The instances of one release that Kubernetes runs in a region, or shall.
+ * The running or desired Kubernetes instances of one release in a region.
  *
  * @param release the number of its deployment
- * @param replicas how many there shall be
- * @param leaving nodes that get no new requests and are to be the first to end
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param replicas the desired number of pods
+ * @param draining nodes that receive no new requests and are terminated first
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record PodSet(
-        ClusterId application, RegionId region, long release, int replicas, Set<NodeId> leaving, Revision version) {
+        ClusterId application, RegionId region, long release, int replicas, Set<NodeId> draining, Revision version) {
 
     public PodSet {
-        leaving = Set.copyOf(leaving);
+        draining = Set.copyOf(draining);
     }
 
-    public PodSet with(int newReplicas, Set<NodeId> newLeaving) {
-        return new PodSet(application, region, release, newReplicas, newLeaving, version);
+    public PodSet with(int newReplicas, Set<NodeId> newDraining) {
+        return new PodSet(application, region, release, newReplicas, newDraining, version);
     }
 
     public PodSet withVersion(Revision newVersion) {
-        return new PodSet(application, region, release, replicas, leaving, newVersion);
+        return new PodSet(application, region, release, replicas, draining, newVersion);
     }
 
-    /** What it is called there. */
+    /** Returns the name of the pod set in Kubernetes. */
     public String name() {
         return application + "-" + release;
     }

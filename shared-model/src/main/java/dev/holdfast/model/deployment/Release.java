@@ -11,14 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One version of an application, and how it is started: hosts run an artifact with a command, and Kubernetes a container or a chart.
+ * One version of an application and how it is started. Hosts run an artifact with a command; Kubernetes runs a
+ * container or a chart.
  *
- * @param version what users call it; free text
- * @param artifact the file that it is, for hosts
- * @param command the program and its arguments. On hosts {@code {artifact}} stands for the path of the file, {@code {port}} for the port that
- *     the instance has to listen on, {@code {node}} for its id and {@code {region}} for where it runs. A container needs none
- * @param environment variables besides those that the application gives each region, which go before these; the instance also
- *     finds {@code PORT} there
+ * @param version a free-text version label
+ * @param artifact the file that hosts run
+ * @param command the program and its arguments; optional for a container. On hosts, {@code {artifact}} expands to the
+ *     path of the file, {@code {port}} to the port on which the instance must listen, {@code {node}} to its ID and
+ *     {@code {region}} to its region
+ * @param environment environment variables; the application's regional variables override them, and {@code PORT} is
+ *     also set
  */
 public record Release(
         @NotBlank @Size(max = 100) String version,
@@ -31,7 +33,7 @@ public record Release(
         Optional<@Valid Container> container,
         Optional<@Valid Chart> chart) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Release {
         artifact = requireNonNullElse(artifact, Optional.empty());
         command = requireNonNullElse(command, List.of());
@@ -40,12 +42,12 @@ public record Release(
         chart = requireNonNullElse(chart, Optional.empty());
     }
 
-    /** Of hosts. */
+    /** Creates a release that runs on hosts. */
     public Release(String version, Artifact artifact, List<String> command, Map<String, String> environment) {
         this(version, Optional.of(artifact), command, environment, Optional.empty(), Optional.empty());
     }
 
-    /** Whether Kubernetes runs it, and no host. */
+    /** Returns whether the release runs on Kubernetes rather than on hosts. */
     public boolean runsOnKubernetes() {
         return container.isPresent() || chart.isPresent();
     }

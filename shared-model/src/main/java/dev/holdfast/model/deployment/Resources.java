@@ -6,10 +6,10 @@ import jakarta.validation.constraints.Pattern;
 import java.util.Optional;
 
 /**
- * What an instance gets of its machine, in quantities of Kubernetes.
+ * The resources of an instance, as Kubernetes quantities.
  *
- * @param cpu that each is sure to get while others want more, such as {@code 500m}, half a processor; default: as much as others
- * @param memory that each gets and may not exceed, such as {@code 512Mi}; default: no limit
+ * @param cpu the CPU guaranteed under contention, such as {@code 500m} for half a core; default: an equal share
+ * @param memory the memory request and limit, such as {@code 512Mi}; default: no limit
  */
 public record Resources(
         Optional<@Pattern(regexp = Container.QUANTITY, message = "must be a quantity such as 500m or 2") String> cpu,
@@ -19,7 +19,7 @@ public record Resources(
 
     public static final Resources NONE = new Resources(Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Resources {
         cpu = requireNonNullElse(cpu, Optional.empty());
         memory = requireNonNullElse(memory, Optional.empty());

@@ -7,148 +7,153 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How far a deployment is in one region.
+ * The progress of a deployment in one region.
  *
- * @param before the deployment whose release the region ran until then; empty when it ran none
- * @param step of the strategy that it is at, from 0
- * @param share percent of the region's traffic that the new release has, where the strategy moves traffic by steps
- * @param since when the phase, or the step, began
- * @param holding since when all that the step needs has been ready; empty while something is missing
- * @param ready the most instances that have been ready at once: of the new release, or on the way back of the one before
- * @param progressedAt when it last came further
- * @param promoted whether an operator has ended the hold of the present step or phase
- * @param failure why it goes back, or has; empty while nothing is wrong, and when an operator wanted it
+ * @param previousRelease the deployment whose release the region ran previously; empty if there was none
+ * @param step the current step of the strategy, starting at 0
+ * @param share the percentage of the region's traffic on the new release, if the strategy shifts traffic in steps
+ * @param since when the phase or step started
+ * @param holdingSince since when all requirements of the step have been met; empty while they are not
+ * @param ready the highest number of simultaneously ready instances of the new release, or of the previous release
+ *     during a rollback
+ * @param progressedAt when the rollout last made progress
+ * @param promoted whether an operator has ended the hold of the current step or phase
+ * @param failure the reason for a rollback; empty if nothing failed, including when an operator requested it
  */
 public record Rollout(
         Phase phase,
-        Optional<Long> before,
+        Optional<Long> previousRelease,
         int step,
         int share,
         Instant since,
-        Optional<Instant> holding,
+        Optional<Instant> holdingSince,
         int ready,
         Instant progressedAt,
         boolean promoted,
         Optional<String> failure) {
 
-    /** What holds of a region during a deployment. */
+    /** The phase of a region during a deployment. */
     public enum Phase {
-        /** Its wave has not begun, or it wants no instance; it runs what it ran before. */
+        /** The region's wave has not started, or the region needs no instances. It runs the previous release. */
         WAITING,
-        /** Instances of the new release are made and take traffic, as the strategy says. */
+        /** Instances of the new release are created and receive traffic according to the strategy. */
         DEPLOYING,
-        /** The new release has all traffic; the instances before it are kept, so that it can go back at once. */
-        KEEPING,
+        /** The new release has all traffic. The previous instances are retained to allow an immediate rollback. */
+        AWAITING_SCALE_DOWN,
         /** Only the new release runs. */
         DONE,
-        /** What ran before gets the traffic back, and the instances of the new release are removed. */
-        RETURNING,
-        /** Only what ran before runs. */
-        RETURNED
+        /** Traffic returns to the previous release, and the instances of the new release are removed. */
+        ROLLING_BACK,
+        /** Only the previous release runs. */
+        ROLLED_BACK
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the stored document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Rollout {
-        before = requireNonNullElse(before, Optional.empty());
-        holding = requireNonNullElse(holding, Optional.empty());
+        previousRelease = requireNonNullElse(previousRelease, Optional.empty());
+        holdingSince = requireNonNullElse(holdingSince, Optional.empty());
         failure = requireNonNullElse(failure, Optional.empty());
     }
 
-    /** Before its wave has begun. */
+    /** Returns the rollout of a region whose wave has not started. */
     public static Rollout waiting(Optional<Long> before, Instant now) {
         return new Rollout(Phase.WAITING, before, 0, 0, now, Optional.empty(), 0, now, false, Optional.empty());
     }
 
-    /** In another phase, which begins now. */
-    public Rollout enters(Phase next, Instant now) {
-        return new Rollout(next, before, step, share, now, Optional.empty(), ready, now, false, failure);
+    /** Returns a copy in the next phase, starting now. */
+    public Rollout transitionTo(Phase next, Instant now) {
+        return new Rollout(next, previousRelease, step, share, now, Optional.empty(), ready, now, false, failure);
     }
 
-    /** At another step, which begins now. */
+    /** Returns a copy at the next step, starting now. */
     public Rollout atStep(int next, Instant now) {
-        return new Rollout(phase, before, next, share, now, Optional.empty(), ready, now, false, failure);
+        return new Rollout(phase, previousRelease, next, share, now, Optional.empty(), ready, now, false, failure);
     }
 
     /**
-     * On the way back, for a reason if something failed. A region that has not begun has nothing to undo, and one that is on the way
-     * already keeps its time and its reason.
+     * Starts a rollback, with a reason if something failed. A region that has not started has nothing to undo. A region
+     * that is already rolling back keeps its start time and reason.
      */
-    public Rollout returns(Optional<String> why, Instant now) {
+    public Rollout rollBack(Optional<String> reason, Instant now) {
         return switch (phase) {
-            case RETURNING, RETURNED -> this;
-            case WAITING -> enters(Phase.RETURNED, now);
-            case DEPLOYING, KEEPING, DONE ->
-                new Rollout(Phase.RETURNING, before, step, share, now, Optional.empty(), 0, now, false, why);
+            case ROLLING_BACK, ROLLED_BACK -> this;
+            case WAITING -> transitionTo(Phase.ROLLED_BACK, now);
+            case DEPLOYING, AWAITING_SCALE_DOWN, DONE ->
+                new Rollout(
+                        Phase.ROLLING_BACK, previousRelease, step, share, now, Optional.empty(), 0, now, false, reason);
         };
     }
 
     public Rollout withShare(int percent) {
-        return new Rollout(phase, before, step, percent, since, holding, ready, progressedAt, promoted, failure);
+        return new Rollout(
+                phase, previousRelease, step, percent, since, holdingSince, ready, progressedAt, promoted, failure);
     }
 
     /**
-     * Everything that the step needs has been ready since {@code now}, or, if {@code begun} is false, is no longer. The time for which it
-     * was counts for no progress and for no standstill.
+     * Starts the hold at {@code now} if {@code stepReady} is true, and otherwise ends it. Time spent in the hold counts
+     * neither as progress nor toward the progress deadline.
      *
-     * @param steady how long it has to have been ready for its loss to begin a new wait: what comes and goes is no progress
+     * @param minStableTime the minimum hold time after which losing readiness resets the deadline; flapping is not progress
      */
-    public Rollout holds(boolean begun, Duration steady, Instant now) {
-        if (holding.isPresent() == begun) {
+    public Rollout updateHold(boolean stepReady, Duration minStableTime, Instant now) {
+        if (holdingSince.isPresent() == stepReady) {
             return this;
         }
-        Duration held = holding.map(since -> Duration.between(since, now)).orElse(Duration.ZERO);
+        Duration heldFor =
+                holdingSince.map(since -> Duration.between(since, now)).orElse(Duration.ZERO);
         return new Rollout(
                 phase,
-                before,
+                previousRelease,
                 step,
                 share,
                 since,
-                begun ? Optional.of(now) : Optional.empty(),
+                stepReady ? Optional.of(now) : Optional.empty(),
                 ready,
-                held.compareTo(steady) < 0 ? progressedAt.plus(held) : now,
+                heldFor.compareTo(minStableTime) < 0 ? progressedAt.plus(heldFor) : now,
                 promoted,
                 failure);
     }
 
-    /** After {@code count} instances of the new release were ready at once; more of them than ever before are progress. */
+    /** Records that {@code count} instances of the new release are ready. A new maximum counts as progress. */
     public Rollout withReady(int count, Instant now) {
         return count <= ready
                 ? this
-                : new Rollout(phase, before, step, share, since, holding, count, now, promoted, failure);
+                : new Rollout(phase, previousRelease, step, share, since, holdingSince, count, now, promoted, failure);
     }
 
-    /** With another reason why it is as it is, beside the one it has. */
-    public Rollout withFailure(String why) {
+    /** Appends a failure reason to the existing one. */
+    public Rollout withFailure(String reason) {
         return new Rollout(
                 phase,
-                before,
+                previousRelease,
                 step,
                 share,
                 since,
-                holding,
+                holdingSince,
                 ready,
                 progressedAt,
                 promoted,
-                Optional.of(failure.map(first -> first + "; " + why).orElse(why)));
+                Optional.of(failure.map(first -> first + "; " + reason).orElse(reason)));
     }
 
-    /** The present hold has been ended by an operator. */
+    /** Records that an operator has ended the current hold. */
     public Rollout promote() {
-        return new Rollout(phase, before, step, share, since, holding, ready, progressedAt, true, failure);
+        return new Rollout(
+                phase, previousRelease, step, share, since, holdingSince, ready, progressedAt, true, failure);
     }
 
-    /** Whether nothing more happens in the region. */
+    /** Returns whether the rollout has finished in this region. */
     public boolean hasEnded() {
-        return phase == Phase.DONE || phase == Phase.RETURNED;
+        return phase == Phase.DONE || phase == Phase.ROLLED_BACK;
     }
 
-    /** Whether the new release has all traffic. */
-    public boolean hasArrived() {
-        return phase == Phase.KEEPING || phase == Phase.DONE;
+    /** Returns whether the new release has all traffic. */
+    public boolean hasAllTraffic() {
+        return phase == Phase.AWAITING_SCALE_DOWN || phase == Phase.DONE;
     }
 
-    /** The release that the region runs when nothing more happens: the new one, {@code release}, or the one before. */
-    public Optional<Long> runs(long release) {
-        return hasArrived() ? Optional.of(release) : before;
+    /** Returns the release that the region runs if nothing else changes: {@code release} or the previous one. */
+    public Optional<Long> servingRelease(long release) {
+        return hasAllTraffic() ? Optional.of(release) : previousRelease;
     }
 }

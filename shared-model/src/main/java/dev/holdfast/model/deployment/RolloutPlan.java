@@ -13,12 +13,12 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How a deployment goes through the regions. Absent members take the defaults.
+ * Defines how a deployment proceeds through the regions. Omitted fields take their defaults.
  *
- * @param strategy within each region
- * @param waves regions that go together, one wave after the other; those that aren't listed go last; default: all together
- * @param bakeTime how long a wave has to go well before the next one begins; default 1 min
- * @param progressDeadline how long a region may go without coming further before it has failed; default 10 min
+ * @param strategy the strategy within each region
+ * @param waves groups of regions that are deployed in sequence; unlisted regions go last; default: one wave
+ * @param bakeTime how long a wave must be healthy before the next one starts; default 1 min
+ * @param progressDeadline how long a region may make no progress before it fails; default 10 min
  * @param onFailure default {@code HALT}
  */
 public record RolloutPlan(
@@ -33,13 +33,13 @@ public record RolloutPlan(
     public static final RolloutPlan DEFAULT =
             new RolloutPlan(Strategy.DEFAULT, List.of(), Duration.ofMinutes(1), Duration.ofMinutes(10), OnFailure.HALT);
 
-    /** What becomes of the other regions when one has failed, which itself always goes back. */
+    /** What happens to the other regions when one fails. The failed region always rolls back. */
     public enum OnFailure {
-        /** They go on, later waves too. */
+        /** The other regions continue, including later waves. */
         CONTINUE,
-        /** They stay as they are until an operator resumes or aborts the deployment. */
+        /** The other regions are unchanged until an operator resumes or aborts the deployment. */
         HALT,
-        /** They go back too. */
+        /** The other regions also roll back. */
         ROLLBACK_ALL
     }
 

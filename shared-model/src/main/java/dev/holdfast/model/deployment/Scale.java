@@ -6,11 +6,11 @@ import dev.holdfast.model.topology.RegionId;
 import java.time.Instant;
 
 /**
- * How many instances of an application serve in a region where their number follows the load.
+ * The current instance count of an autoscaled application in one region.
  *
- * @param since when it was last changed
- * @param reason for that, in words for people
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param since when the count last changed
+ * @param reason a human-readable reason for that change
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record Scale(ClusterId application, RegionId region, int nodes, Instant since, String reason, Revision version) {
 

@@ -11,15 +11,15 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How the number of instances in a region follows the load. At least one target is given; of several, the one that needs the most
- * instances counts.
+ * The autoscaling settings for one region. At least one target must be set. With several targets, the one that requires
+ * the most instances applies.
  *
- * @param min fewest instances; default 1
- * @param max most instances
- * @param nodeRate requests a second that each instance is to serve
- * @param latency that answers are to take on average
- * @param cpu percent of one processor that each instance is to use
- * @param stabilizationWindow how long fewer have to be enough before some end; default 5 min
+ * @param min the minimum number of instances; default 1
+ * @param max the maximum number of instances
+ * @param nodeRate the target requests per second for each instance
+ * @param latency the target mean response time
+ * @param cpu the target CPU usage of each instance, as a percentage of one core
+ * @param stabilizationWindow how long fewer instances must be sufficient before scaling down; default 5 min
  */
 public record Scaling(
         @Min(1) @Max(1000) Integer min,
@@ -29,7 +29,7 @@ public record Scaling(
         Optional<@Min(1) @Max(10_000) Integer> cpu,
         @DurationMin(millis = 0) @DurationMax(hours = 24) Duration stabilizationWindow) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Scaling {
         min = requireNonNullElse(min, 1);
         nodeRate = requireNonNullElse(nodeRate, Optional.empty());
@@ -38,7 +38,7 @@ public record Scaling(
         stabilizationWindow = requireNonNullElse(stabilizationWindow, Duration.ofMinutes(5));
     }
 
-    public int bounded(int nodes) {
+    public int clamp(int nodes) {
         return Math.clamp(nodes, min, Math.max(min, max));
     }
 }

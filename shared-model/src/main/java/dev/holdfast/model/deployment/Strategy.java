@@ -13,14 +13,14 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How a region goes from one release to the next. Absent members take the defaults.
+ * Defines how a region moves from one release to the next. Omitted fields take their defaults.
  *
  * @param type default {@code ROLLING}
- * @param maxSurge how many instances there may be beyond the wanted ones while they are replaced; default 1
- * @param maxUnavailable by how many the instances in service may be fewer than wanted, whichever their release; default 0
- * @param steps by which a {@code CANARY} or {@code BLUE_GREEN} moves traffic; default: see {@link Type}
- * @param scaleDownDelay how long the instances that have lost the traffic are kept, so that it can go back at once; default 10 min
- * @param analysis what the new release's answers are held against at each step with traffic; default {@link Analysis#DEFAULT}
+ * @param maxSurge the maximum number of instances above the desired count during the rollout; default 1
+ * @param maxUnavailable the maximum number of serving instances, of any release, below the desired count; default 0
+ * @param steps the traffic steps of {@code CANARY} or {@code BLUE_GREEN}; default: see {@link Type}
+ * @param scaleDownDelay how long previous instances are retained to allow an immediate rollback; default 10 min
+ * @param analysis the thresholds for the new release at each step with traffic; default {@link Analysis#DEFAULT}
  */
 public record Strategy(
         Type type,
@@ -30,20 +30,22 @@ public record Strategy(
         @DurationMin(millis = 0) @DurationMax(days = 7) Duration scaleDownDelay,
         @Valid Analysis analysis) {
 
-    /** Which instances take the traffic while releases are exchanged. */
+    /** How traffic moves between releases. */
     public enum Type {
-        /** Instances are replaced one after the other, and each takes its part as soon as it is ready. */
+        /** Instances are replaced one after another, and each receives traffic as soon as it is ready. */
         ROLLING,
-        /** A whole second set of instances is made and checked, then takes all traffic in one change. */
+        /** A complete second set of instances is created and checked, then receives all traffic at once. */
         BLUE_GREEN,
-        /** A part of the traffic goes to the new release, by default 10, 25, 50 and 100 percent, 1 min each. */
+        /** Traffic shifts to the new release gradually: by default 10, 25, 50 and 100 percent, for 1 min each. */
         CANARY
     }
 
     /**
-     * @param share percent of the region's traffic that the new release gets; 0 for none yet
-     * @param hold how long it goes well before the next step; default 1 min
-     * @param approval whether an operator has to promote it besides; default false
+     * One traffic step.
+     *
+     * @param share the percentage of the region's traffic that the new release receives; may be 0
+     * @param hold how long the step must be healthy before the next one; default 1 min
+     * @param approval whether an operator must also promote the step; default false
      */
     public record Step(
             @NotNull @Min(0) @Max(100) Integer share,
@@ -57,13 +59,15 @@ public record Strategy(
     }
 
     /**
-     * When a release does worse than the one before it. Compared are the answers that gateways had from both since the step began.
+     * The thresholds at which a release is considered worse than the previous one. The analysis compares the responses
+     * that gateways received from both releases since the step started.
      *
-     * @param maxErrorPercent by how many percent points its share of errors may be higher, once there are five of them; default 5
-     * @param maxSlowdown how many times as long its answers may take on average when a step's hold has ended, if that is more than 50 ms
-     *     longer; default 2
-     * @param minRequests that it must have answered before it is judged; default 20, after which gateways may eject what answers with
-     *     errors alone, so that it answers hardly any more
+     * @param maxErrorPercent the allowed increase in error rate, in percentage points; applies from five errors;
+     *     default 5
+     * @param maxSlowdown the allowed factor on mean response time at the end of a hold; applies if the increase exceeds
+     *     50 ms; default 2
+     * @param minRequests the number of responses required before the release is evaluated; default 20, because gateways
+     *     may then eject an instance that returns only errors, after which it receives few requests
      */
     public record Analysis(
             @Min(0) @Max(100) Integer maxErrorPercent,
@@ -95,12 +99,12 @@ public record Strategy(
         type = requireNonNullElse(type, Type.ROLLING);
         maxSurge = requireNonNullElse(maxSurge, 1);
         maxUnavailable = requireNonNullElse(maxUnavailable, 0);
-        steps = requireNonNullElse(steps, stepsOf(type));
+        steps = requireNonNullElse(steps, defaultSteps(type));
         scaleDownDelay = requireNonNullElse(scaleDownDelay, Duration.ofMinutes(10));
         analysis = requireNonNullElse(analysis, Analysis.DEFAULT);
     }
 
-    private static List<Step> stepsOf(Type type) {
+    private static List<Step> defaultSteps(Type type) {
         return switch (type) {
             case ROLLING -> List.of();
             case BLUE_GREEN -> BLUE_GREEN_STEPS;
@@ -108,16 +112,18 @@ public record Strategy(
         };
     }
 
-    /** How many instances a region has to have room for, at least, while one release replaces another and {@code wanted} serve. */
-    public int roomFor(int wanted) {
+    /**
+     * Returns the minimum instance capacity that a region needs to replace a release with {@code desired} instances.
+     */
+    public int requiredCapacity(int desired) {
         return switch (type) {
-            case ROLLING -> wanted == 0 || maxUnavailable > 0 ? wanted : wanted + 1;
-            case BLUE_GREEN, CANARY -> 2 * wanted;
+            case ROLLING -> desired == 0 || maxUnavailable > 0 ? desired : desired + 1;
+            case BLUE_GREEN, CANARY -> 2 * desired;
         };
     }
 
-    /** How many instances of the new release a step needs, of {@code wanted} in all. */
-    public int instancesAt(Step step, int wanted) {
-        return type == Type.CANARY ? Math.max(1, Math.ceilDiv(wanted * step.share(), 100)) : wanted;
+    /** Returns how many instances of the new release a step needs, out of {@code desired} in total. */
+    public int instancesAt(Step step, int desired) {
+        return type == Type.CANARY ? Math.max(1, Math.ceilDiv(desired * step.share(), 100)) : desired;
     }
 }

@@ -9,7 +9,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The name of an environment variable. Shells drop variables with other names. */
+/** Requires a valid environment variable name. Shells drop variables with other names. */
 @Pattern(regexp = "[A-Za-z_][A-Za-z0-9_]*")
 @ReportAsSingleViolation
 @Constraint(validatedBy = {})
@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface VariableName {
 
-    String message() default "must be the name of a variable: letters, digits and _, and no digit at the beginning";
+    String message() default "must be a variable name: letters, digits and _, not starting with a digit";
 
     Class<?>[] groups() default {};
 

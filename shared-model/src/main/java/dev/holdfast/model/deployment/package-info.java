@@ -1,4 +1,4 @@
-/** What runs on the nodes of a cluster, and how new versions of it get there. */
+/** Applications that run on the nodes of a cluster, and the deployment of their releases. */
 @NullMarked
 package dev.holdfast.model.deployment;
 

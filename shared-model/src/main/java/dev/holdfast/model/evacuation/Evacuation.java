@@ -12,18 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A region that is taken out of service, and brought back.
+ * The process of taking a region out of service and failing back to it.
  *
- * @param number counts the region's evacuations from 1
- * @param stage how many stages of the plan have begun, on the way out or back
- * @param since when the phase, or its present stage, began
- * @param fitSince since when the region has been fit to serve, while it is out of service, or the present stage has gone well; empty while
- *     that isn't so
- * @param stuck clusters whose primaries have had their time to leave, and are still there
- * @param paused an operator wants it to stay as far as it is
- * @param status how it stands, what it waits for, or why it ended, in words for people
- * @param impact as it was when the evacuation began
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param number the sequence number within the region, starting at 1
+ * @param stage how many stages of the plan have started, during draining or failback
+ * @param since when the phase or its current stage started
+ * @param healthySince since when the evacuated region, or the current stage, has been healthy; empty while it is not
+ * @param stuck clusters whose primaries did not move out of the region in time
+ * @param paused whether an operator has paused the evacuation
+ * @param status a human-readable description of the progress, what the evacuation is waiting for, or why it ended
+ * @param impact the impact as assessed when the evacuation started
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record Evacuation(
         RegionId region,
@@ -33,11 +32,11 @@ public record Evacuation(
         Phase phase,
         int stage,
         Instant since,
-        Optional<Instant> fitSince,
+        Optional<Instant> healthySince,
         Set<ClusterId> stuck,
         boolean paused,
         String status,
-        Impact impact,
+        EvacuationImpact impact,
         String startedBy,
         Optional<String> reason,
         Instant startedAt,
@@ -46,29 +45,29 @@ public record Evacuation(
 
     /** Why a region is evacuated. */
     public enum Cause {
-        /** An operator wants it. It comes back when an operator says so. */
-        ORDERED,
-        /** It has failed. It comes back by itself when it has been well for long enough. */
+        /** An operator requested the evacuation. Failback also requires an operator. */
+        MANUAL,
+        /** The region failed. Failback starts automatically once it has been healthy for long enough. */
         FAILURE
     }
 
-    /** What holds of the region. */
+    /** The phase of an evacuation. */
     public enum Phase {
-        /** Its traffic goes elsewhere stage by stage. */
-        LEAVING,
-        /** It gets no traffic, and primaries of databases are moved elsewhere. */
+        /** Traffic shifts to other regions in stages. */
+        DRAINING,
+        /** Database primaries are being moved to other regions. */
         MOVING_PRIMARIES,
-        /** It gets no traffic. */
-        AWAY,
-        /** Its traffic comes back stage by stage. */
-        RETURNING,
-        /** Nothing more happens. */
+        /** The region receives no traffic. */
+        EVACUATED,
+        /** Traffic shifts back to the region in stages. */
+        FAILING_BACK,
+        /** The evacuation has finished. */
         ENDED
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the stored document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Evacuation {
-        fitSince = requireNonNullElse(fitSince, Optional.empty());
+        healthySince = requireNonNullElse(healthySince, Optional.empty());
         stuck = requireNonNullElse(stuck, Set.of());
         reason = requireNonNullElse(reason, Optional.empty());
         endedAt = requireNonNullElse(endedAt, Optional.empty());
@@ -82,29 +81,29 @@ public record Evacuation(
         return phase == Phase.ENDED;
     }
 
-    /** Whether the region still has traffic, and is to lose it. */
-    public boolean leaves() {
-        return phase == Phase.MOVING_PRIMARIES || phase == Phase.LEAVING;
+    /** Returns whether the region still has traffic that is to be moved away. */
+    public boolean draining() {
+        return phase == Phase.MOVING_PRIMARIES || phase == Phase.DRAINING;
     }
 
-    /** Whether the region is about to lose traffic, or to get it back. */
+    /** Returns whether traffic is about to shift away from the region or back to it. */
     public boolean movesTraffic() {
-        return leaves() || phase == Phase.RETURNING;
+        return draining() || phase == Phase.FAILING_BACK;
     }
 
-    /** Percent of the region's traffic that goes elsewhere. */
+    /** Returns the percentage of the region's traffic that is routed elsewhere. */
     public int moved() {
         int atStage = stage == 0 ? 0 : plan.stages().get(stage - 1);
         return switch (phase) {
             case MOVING_PRIMARIES, ENDED -> 0;
-            case LEAVING -> atStage;
-            case AWAY -> 100;
-            case RETURNING -> 100 - atStage;
+            case DRAINING -> atStage;
+            case EVACUATED -> 100;
+            case FAILING_BACK -> 100 - atStage;
         };
     }
 
-    /** In another phase, none of whose stages has begun. */
-    public Evacuation enters(Phase next, String how, Instant now) {
+    /** Returns a copy in the next phase, with no stage started. */
+    public Evacuation transitionTo(Phase next, String newStatus, Instant now) {
         return new Evacuation(
                 region,
                 number,
@@ -116,7 +115,7 @@ public record Evacuation(
                 Optional.empty(),
                 Set.of(),
                 next != Phase.ENDED && paused,
-                how,
+                newStatus,
                 impact,
                 startedBy,
                 reason,
@@ -125,60 +124,76 @@ public record Evacuation(
                 version);
     }
 
-    /** The same on account of a failure, whoever wanted it first. */
+    /** Returns a copy whose cause is a failure, regardless of who started the evacuation. */
     public Evacuation causedByFailure() {
         return with(Cause.FAILURE, stuck, version);
     }
 
-    /** At the stage after the present one, which begins now, and well. */
-    public Evacuation atNextStage(String how, Instant now) {
-        return with(stage + 1, now, Optional.of(now), paused, how);
+    /** Returns a copy at the next stage, which starts now and is initially healthy. */
+    public Evacuation atNextStage(String newStatus, Instant now) {
+        return with(stage + 1, now, Optional.of(now), paused, newStatus);
     }
 
-    /** Without waiting any longer for the primary of {@code cluster}. */
-    public Evacuation givesUp(ClusterId cluster) {
+    /** Returns a copy that no longer waits for the primary of {@code cluster}. */
+    public Evacuation withStuckPrimary(ClusterId cluster) {
         Set<ClusterId> all = Stream.concat(stuck.stream(), Stream.of(cluster)).collect(Collectors.toUnmodifiableSet());
         return with(cause, all, version);
     }
 
-    /** At the same stage, and about something else from now on. */
-    public Evacuation turnsTo(String how, Instant now) {
-        return with(stage, now, fitSince, paused, how);
+    /** Returns a copy at the same stage with a new status, timed from {@code now}. */
+    public Evacuation restartTimer(String newStatus, Instant now) {
+        return with(stage, now, healthySince, paused, newStatus);
     }
 
-    public Evacuation withStatus(String how) {
-        return with(stage, since, fitSince, paused, how);
+    public Evacuation withStatus(String newStatus) {
+        return with(stage, since, healthySince, paused, newStatus);
     }
 
-    public Evacuation withFitSince(Optional<Instant> when) {
+    public Evacuation withHealthySince(Optional<Instant> when) {
         return with(stage, since, when, paused, status);
     }
 
-    public Evacuation withPaused(boolean wanted, String how) {
-        return with(stage, since, fitSince, wanted, how);
+    public Evacuation withPaused(boolean newPaused, String newStatus) {
+        return with(stage, since, healthySince, newPaused, newStatus);
     }
 
-    private Evacuation with(int atStage, Instant begun, Optional<Instant> fit, boolean stays, String how) {
+    private Evacuation with(
+            int atStage, Instant newSince, Optional<Instant> newHealthySince, boolean newPaused, String newStatus) {
         return new Evacuation(
-                region, number, cause, plan, phase, atStage, begun, fit, stuck, stays, how, impact, startedBy, reason,
-                startedAt, endedAt, version);
+                region,
+                number,
+                cause,
+                plan,
+                phase,
+                atStage,
+                newSince,
+                newHealthySince,
+                stuck,
+                newPaused,
+                newStatus,
+                impact,
+                startedBy,
+                reason,
+                startedAt,
+                endedAt,
+                version);
     }
 
     public Evacuation withVersion(Revision newVersion) {
         return with(cause, stuck, newVersion);
     }
 
-    private Evacuation with(Cause why, Set<ClusterId> waitingNoMore, Revision at) {
+    private Evacuation with(Cause newCause, Set<ClusterId> newStuck, Revision newVersion) {
         return new Evacuation(
                 region,
                 number,
-                why,
+                newCause,
                 plan,
                 phase,
                 stage,
                 since,
-                fitSince,
-                waitingNoMore,
+                healthySince,
+                newStuck,
                 paused,
                 status,
                 impact,
@@ -186,6 +201,6 @@ public record Evacuation(
                 reason,
                 startedAt,
                 endedAt,
-                at);
+                newVersion);
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.holdfast.model.topology.DnsLabel;
 import dev.holdfast.model.topology.RegionId;
 
-/** Names an evacuation: its region and number, such as {@code eu-3}. */
+/** Identifies an evacuation by its region and number, such as {@code eu-3}. */
 public record EvacuationId(@JsonValue String value) implements Comparable<EvacuationId> {
 
     @JsonCreator

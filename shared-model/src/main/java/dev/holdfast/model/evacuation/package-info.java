@@ -1,4 +1,4 @@
-/** Regions that are taken out of service for a while, and come back. */
+/** Region evacuation and failback. */
 @NullMarked
 package dev.holdfast.model.evacuation;
 

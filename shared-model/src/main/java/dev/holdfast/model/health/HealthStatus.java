@@ -1,9 +1,9 @@
 package dev.holdfast.model.health;
 
-/** What a quorum of observers holds of a node. */
+/** The health of a node as decided by a quorum of observers. */
 public enum HealthStatus {
     HEALTHY,
     UNHEALTHY,
-    /** No quorum has decided, or the quorum is gone; routing keeps to what was decided last. */
+    /** No quorum has decided, or the quorum is lost. Routing uses the last decision. */
     UNKNOWN
 }

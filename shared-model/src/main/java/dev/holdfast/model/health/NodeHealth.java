@@ -8,14 +8,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The verdict on a node.
+ * The health verdict on a node.
  *
- * @param decided what a quorum decided last; kept while the status is UNKNOWN, empty until a quorum has decided once
- * @param incarnation grows by one each time a quorum decides UNHEALTHY; a node that comes back is a new incarnation
- * @param since when the status changed, by the store's clock
- * @param reason the rule and the counts behind it, in words for people
- * @param version the revision that last changed it
- * @param degraded whether a quorum holds that the node, last decided HEALTHY, works badly; it gets a tenth of its share
+ * @param decided the last quorum decision; retained while the status is UNKNOWN, and empty until the first decision
+ * @param incarnation incremented each time a quorum decides UNHEALTHY, so a recovered node is a new incarnation
+ * @param since when the status last changed, on the store's clock
+ * @param reason a human-readable description of the rule and the vote counts
+ * @param version the revision of the last change
+ * @param degraded whether a quorum considers the node degraded although it was last decided HEALTHY; it then receives
+ *     10% of its share
  */
 public record NodeHealth(
         NodeId node,
@@ -28,13 +29,13 @@ public record NodeHealth(
         Boolean degraded) {
 
     public NodeHealth {
-        degraded = requireNonNullElse(degraded, false); // Absent in a document of an older version.
+        degraded = requireNonNullElse(degraded, false); // Absent in JSON written by an older version.
         if (decided.filter(HealthStatus.UNKNOWN::equals).isPresent()) {
-            throw new IllegalArgumentException("a quorum decides HEALTHY or UNHEALTHY, never UNKNOWN");
+            throw new IllegalArgumentException("a quorum decision must be HEALTHY or UNHEALTHY (got UNKNOWN)");
         }
     }
 
-    /** Of a node that isn't degraded. */
+    /** Creates a verdict for a node that is not degraded. */
     public NodeHealth(
             NodeId node,
             HealthStatus status,
@@ -46,13 +47,16 @@ public record NodeHealth(
         this(node, status, decided, incarnation, since, reason, version, false);
     }
 
-    /** Whether routing treats the node as healthy: the last decision of a quorum, also while the status is UNKNOWN. */
+    /**
+     * Returns whether routing treats the node as healthy. Uses the last quorum decision, even while the status is
+     * UNKNOWN.
+     */
     public boolean routable() {
         return decided.filter(HealthStatus.HEALTHY::equals).isPresent();
     }
 
-    /** The status, or that the node is healthy and degraded. */
-    public String inWords() {
+    /** Returns the status name, or DEGRADED if the node is healthy and degraded. */
+    public String displayStatus() {
         return status == HealthStatus.HEALTHY && degraded ? "DEGRADED" : status.name();
     }
 

@@ -8,13 +8,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * What an observer holds of a node.
+ * The opinion of one observer on one node.
  *
- * @param since when the opinion changed, by the observer's clock
- * @param evidence the check that changed it
- * @param falls when the observer last turned the node DOWN, oldest first, by its clock; as many as {@link FlapDamping} looks at
- * @param failedFor how long before {@code since} the first of the checks set out that failed in a row, in whole milliseconds; zero
- *     for UP, and where it isn't known
+ * @param since when the opinion last changed, on the observer's clock
+ * @param evidence the check that changed the opinion
+ * @param falls the recent transitions to DOWN, oldest first, on the observer's clock; as many as {@link FlapDamping}
+ *     needs
+ * @param failedFor the time from the start of the first consecutive failed check to {@code since}, in whole
+ *     milliseconds; zero if the opinion is UP or the time is unknown
  */
 public record NodeOpinion(
         ObserverId observer,
@@ -30,12 +31,12 @@ public record NodeOpinion(
         failedFor = failedFor.truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** Of a node whose falls don't matter, and of which it isn't known since when checks failed. */
+    /** Creates an opinion without flap history and with an unknown failure duration. */
     public NodeOpinion(ObserverId observer, NodeId node, Opinion opinion, Instant since, ProbeResult evidence) {
         this(observer, node, opinion, since, evidence, List.of(), Duration.ZERO);
     }
 
-    /** Whether the node is held UP, and works badly. */
+    /** Returns whether the node is UP but degraded. */
     public boolean degraded() {
         return opinion == Opinion.UP && evidence.outcome() == ProbeOutcome.DEGRADED;
     }

@@ -3,18 +3,18 @@ package dev.holdfast.model.health;
 import java.time.Instant;
 
 /**
- * A replica of the health-service.
+ * A replica of health-service.
  *
- * @param location where it watches from, such as a region and zone; free text for people
- * @param declaredObservers how many observers it was told the installation has; odd
- * @param isolated it suddenly saw most of the world down and holds its opinions
- * @param heartbeatAt its last sign of life, by the store's clock
- * @param live whether that sign is recent enough to count, by the store's clock at the time of reading
+ * @param location a free-text description of where the observer runs, such as a region and zone
+ * @param declaredObservers the configured number of observers in the installation; an odd number
+ * @param isolated whether the observer saw most nodes fail at once and is withholding its opinions
+ * @param heartbeatAt the time of the last heartbeat, on the store's clock
+ * @param live whether that heartbeat was recent enough at the time of the read, on the store's clock
  */
 public record Observer(
         ObserverId id, String location, int declaredObservers, boolean isolated, Instant heartbeatAt, boolean live) {
 
-    /** Whether its opinions count towards a quorum. */
+    /** Returns whether the observer's opinions count toward a quorum. */
     public boolean votes() {
         return live && !isolated;
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.holdfast.model.topology.DnsLabel;
 
-/** Names an observer: a DNS label, so that it can stand in URLs, metrics and host names as it is. */
+/** Identifies an observer. The value is a DNS label, so it needs no escaping in URLs, metrics or host names. */
 public record ObserverId(@JsonValue String value) implements Comparable<ObserverId> {
 
     @JsonCreator

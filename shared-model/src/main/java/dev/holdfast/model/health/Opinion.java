@@ -1,6 +1,6 @@
 package dev.holdfast.model.health;
 
-/** What one observer holds of one node after {@code rise} or {@code fall}. */
+/** The opinion of one observer on one node, after the {@code rise} or {@code fall} threshold is applied. */
 public enum Opinion {
     UP,
     DOWN

@@ -1,34 +1,34 @@
 package dev.holdfast.model.health;
 
-/** How one check of a node ended. */
+/** The outcome of one health check. */
 public enum ProbeOutcome {
     SUCCESS(false),
-    /** The node answered as expected, and too slowly, or with a certificate that expires soon. */
+    /** The response was correct but too slow, or the certificate expires soon. */
     DEGRADED(false),
-    /** The node's machine answered that nothing listens there: certain evidence that the path to it works. */
+    /** The connection was refused, which proves that the network path to the node works. */
     REFUSED(false),
-    /** The node answered, and not with what the check expects, or accepted the connection and then broke it. */
-    UNEXPECTED_ANSWER(false),
-    /** The node has sent no heartbeat for too long, to any observer. */
+    /** The response did not match the check, or the node accepted the connection and then closed it. */
+    UNEXPECTED_RESPONSE(false),
+    /** No observer has received a heartbeat from the node in time. */
     OVERDUE(false),
-    /** Nothing came back in time: the node or the path to it is dead. */
+    /** No response arrived in time. The node or the network path has failed. */
     TIMEOUT(true),
-    /** No connection came about (no route, a name that doesn't resolve): the node or the path to it is dead. */
+    /** No connection could be established (no route, or DNS failure). The node or the network path has failed. */
     UNREACHABLE(true);
 
-    private final boolean pathInDoubt;
+    private final boolean possibleNetworkFault;
 
-    ProbeOutcome(boolean pathInDoubt) {
-        this.pathInDoubt = pathInDoubt;
+    ProbeOutcome(boolean possibleNetworkFault) {
+        this.possibleNetworkFault = possibleNetworkFault;
     }
 
-    /** Whether the node does its work, however well. */
+    /** Returns whether the check passed, including with a degraded result. */
     public boolean isSuccess() {
         return this == SUCCESS || this == DEGRADED;
     }
 
-    /** Whether the failure may as well lie with the observer's own network as with the node. */
-    public boolean isPathInDoubt() {
-        return pathInDoubt;
+    /** Returns whether the failure could be caused by the observer's network rather than by the node. */
+    public boolean isPossibleNetworkFault() {
+        return possibleNetworkFault;
     }
 }

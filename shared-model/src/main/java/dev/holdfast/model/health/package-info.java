@@ -1,4 +1,4 @@
-/** What observers see of nodes, and what a quorum of them has decided. */
+/** Health check results, observer opinions and quorum verdicts. */
 @NullMarked
 package dev.holdfast.model.health;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.model.journal;
 
-/** What a journal event states, as a fact. Constants are only ever added: stored journals name them. */
+/** The type of a journal event. Constants are only ever added, because stored journals refer to them by name. */
 public enum EventType {
     REGION_DECLARED,
     REGION_DELETED,
@@ -9,7 +9,7 @@ public enum EventType {
     NODE_DECLARED,
     NODE_DELETED,
     NODE_ADMIN_STATE_CHANGED,
-    NODE_SYNCHRONISED,
+    NODE_SYNCHRONIZED,
     NODE_BECAME_HEALTHY,
     NODE_BECAME_DEGRADED,
     NODE_BECAME_UNHEALTHY,
@@ -21,62 +21,64 @@ public enum EventType {
     OPERATION_STEP_STARTED,
     OPERATION_STEP_COMPLETED,
     OPERATION_STEP_FAILED,
-    OPERATION_WAITS_FOR_OPERATOR,
+    OPERATION_WAITING_FOR_OPERATOR,
     OPERATION_CANCEL_REQUESTED,
     OPERATION_SUCCEEDED,
     OPERATION_FAILED,
     OPERATION_CANCELLED,
-    /** A cluster has got its first primary. */
-    PRIMARY_APPOINTED,
+    /** The first primary of a cluster was created or adopted. */
+    CLUSTER_BOOTSTRAPPED,
     PRIMARY_SUSPECTED,
-    PRIMARY_TRUSTED,
-    /** The primary's server has exited, or doesn't answer, by its agent's word; it is started in its place. */
+    PRIMARY_SUSPICION_CLEARED,
+    /** The agent reports that the primary has exited or is unresponsive. The server is restarted in place. */
     PRIMARY_STOPPED,
-    /** It runs again, in its place. */
+    /** The primary is running again on the same node. */
     PRIMARY_RESTARTED,
-    /** A new epoch begins: the old primary, or what it needs to acknowledge writes, is being fenced. */
+    /**
+     * A new epoch has started. The old primary, or the standbys that it needs to acknowledge writes, are being fenced.
+     */
     FAILOVER_STARTED,
-    /** No older primary can acknowledge a write, and a candidate is being promoted. */
+    /** No previous primary can acknowledge a write, and a candidate is being promoted. */
     FAILOVER_PROMOTING,
-    /** There is a primary of the new epoch; endpoints lead to it, and the others are being told to follow it. */
+    /** The new epoch has a primary. Endpoints route to it, and the other nodes are being repointed. */
     PRIMARY_CHANGED,
-    /** Enough standbys follow; it is being verified that writes are acknowledged and can be read back. */
+    /** Enough standbys follow the new primary, and a test write is being verified. */
     FAILOVER_VERIFYING,
-    /** Health and consistency are verified; the remaining nodes recover. */
+    /** Health and consistency are verified, and the remaining nodes are recovering. */
     FAILOVER_RECOVERING,
     FAILOVER_COMPLETED,
     FAILOVER_CANCELLED,
-    FAILOVER_GIVEN_UP,
+    FAILOVER_ABORTED,
     FAILOVER_BLOCKED,
-    /** It was decided not to act, or not to do what an operator asked for. */
-    FAILOVER_REFUSED,
+    /** Holdfast decided not to fail over, or rejected an operator's request. */
+    FAILOVER_REJECTED,
     FAILOVERS_ACKNOWLEDGED,
     FAILOVER_PAUSED,
     FAILOVER_RESUMED,
     SWITCHOVER_SCHEDULED,
-    /** An operator has taken a scheduled switchover back. */
+    /** An operator canceled a scheduled switchover. */
     SWITCHOVER_UNSCHEDULED,
     REPLICATION_CHANGED,
     NODE_CLONED,
-    /** Names or Services outside of the gateways lead to a cluster's primary and standbys as they are now. */
+    /** DNS names or Kubernetes Services now point to the cluster's current primary and standbys. */
     ENDPOINTS_PUBLISHED,
     ENDPOINTS_WITHDRAWN,
-    /** What is published is not what it should be, and tries to change that fail. */
+    /** The published endpoints differ from the desired state, and attempts to update them fail. */
     PUBLICATION_FAILED,
     PUBLICATION_RECOVERED,
-    /** An operator wants a standby's data replaced by a clone of the primary's. */
-    NODE_CLONE_ORDERED,
-    NODE_RESTART_ORDERED,
-    /** PostgreSQL of a node has been restarted for an order, and plays its part again. */
+    /** An operator requested that a standby be cloned again from the primary. */
+    NODE_CLONE_REQUESTED,
+    NODE_RESTART_REQUESTED,
+    /** A requested PostgreSQL restart completed, and the node has resumed its role. */
     NODE_RESTARTED,
-    NODE_RESTART_GIVEN_UP,
-    /** Other parameters of PostgreSQL are declared: the servers get them one after the other. */
+    NODE_RESTART_ABORTED,
+    /** The declared PostgreSQL parameters changed and are being applied to one server at a time. */
     PARAMETERS_ROLLOUT_STARTED,
     PARAMETERS_ROLLED_OUT,
-    /** A server could not be run with the declared parameters, and no other gets them. */
-    PARAMETERS_REFUSED,
-    /** An operator has the servers of a cluster read files anew that were edited by hand. */
-    FILES_RELOADED,
+    /** A server could not run with the declared parameters, so they are not applied to the other servers. */
+    PARAMETERS_REJECTED,
+    /** An operator reloaded manually edited configuration files on the servers of a cluster. */
+    CONFIGURATION_RELOADED,
     /** An agent detected a change to its node that Holdfast did not make and that affects failover. */
     DRIFT_DETECTED,
     /** Drift that weakened durability has ended, and the synchronous quorum holds every acknowledged write again. */
@@ -85,60 +87,65 @@ public enum EventType {
     DURABILITY_DEGRADED,
     /** The failover readiness of a cluster, or the set of its conditions, has changed. */
     READINESS_CHANGED,
-    /** A former primary is back, and what its successor lacks of its writes is known, or never will be. */
-    LOSS_DETERMINED,
-    /** A former primary is back whose successor has every acknowledged write: how, and what else it had. */
+    /** A former primary has returned, and its data loss was measured or found to be unmeasurable. */
+    DATA_LOSS_MEASURED,
+    /**
+     * A former primary rejoined without loss of acknowledged writes. The event states the method and any diverged WAL.
+     */
     FORMER_PRIMARY_REJOINED,
-    /** After a failover or switchover: how each node is, and that no declared check has shown anything wrong. */
+    /** No declared consistency check failed after a failover or switchover. The event lists the state of each node. */
     CONSISTENCY_CHECKED,
-    /** A declared check returned something else on a standby than on the primary, or could not be run. */
+    /** A declared check returned different results on a standby and the primary, or could not be run. */
     CONSISTENCY_CHECK_FAILED,
-    /** A hook of a failover or switchover was called, and answered with success. */
+    /** A failover or switchover hook responded with success. */
     HOOK_CALLED,
     HOOK_FAILED,
-    /** Fewer nodes of an N+1 cluster take traffic than are required, and a spare does from now on. */
+    /** A spare now receives traffic because an N+1 cluster had fewer serving nodes than required. */
     SPARE_ACTIVATED,
     SPARE_RELEASED,
-    /** The service of a cluster with webhooks has taken back a spare that was released, or a node that was fenced. */
+    /** The service of a webhook cluster has accepted a released spare or a fenced node again. */
     NODE_REJOINED,
-    /** Fewer nodes take traffic than are required, and no spare is left that could. */
+    /** Fewer nodes are serving than required, and no spare is available. */
     SPARES_EXHAUSTED,
     SPARES_SUFFICIENT,
-    /** For a drill, gateways delay or answer a share of a cluster's requests for a time. */
+    /** For a drill, gateways temporarily delay or abort a percentage of a cluster's requests. */
     FAULT_INJECTED,
-    /** An operator has ended it before its time. */
+    /** An operator ended an injected fault before it expired. */
     FAULT_ENDED,
-    /** Gateways are to forget the answers that they keep for a cluster. */
+    /** Gateways must discard the cached responses of a cluster. */
     CACHE_PURGED,
-    /** Traffic goes to a region, or to a cluster's nodes there, again or no more. */
+    /** Traffic to a region, or to a cluster's nodes in a region, was enabled or disabled. */
     ROUTING_CONTROL_CHANGED,
     SAFETY_RULE_DECLARED,
     SAFETY_RULE_DELETED,
-    /** Nobody who may be promoted has every acknowledged write: one of them gets it from a standby that has, or has got it. */
-    STANDBY_CATCHES_UP,
+    /**
+     * No eligible candidate has every acknowledged write, so one streams, or has streamed, the missing WAL from a
+     * standby.
+     */
+    STANDBY_CATCHING_UP,
     HOST_DECLARED,
     HOST_DELETED,
     APPLICATION_DECLARED,
-    /** Its instances end; its cluster stays. */
+    /** The application's instances are terminated. Its cluster remains. */
     APPLICATION_DELETED,
     DEPLOYMENT_STARTED,
-    /** A region has come further, or an operator has paused, resumed, promoted or aborted it. */
+    /** A region made progress, or an operator paused, resumed, promoted or aborted the deployment. */
     DEPLOYMENT_CHANGED,
     DEPLOYMENT_SUCCEEDED,
     DEPLOYMENT_FAILED,
     DEPLOYMENT_ABORTED,
-    /** Hosts are to run other instances of an application than before. */
+    /** The set of application instances that hosts should run has changed. */
     INSTANCES_CHANGED,
-    /** So much of a region is down that it is taken for lost; what that means for the others was assessed. */
+    /** So many nodes are down that the region is considered lost. The impact on other regions was assessed. */
     REGION_FAILED,
-    /** It has failed, and gets traffic all the same: why nothing was done. */
-    REGION_KEPT,
+    /** A failed region continues to receive traffic. The event states why no action was taken. */
+    REGION_FAILOVER_SKIPPED,
     EVACUATION_STARTED,
-    /** It has come further, or an operator has paused or resumed it, or wants the region back. */
+    /** The evacuation made progress, or an operator paused it, resumed it or requested failback. */
     EVACUATION_CHANGED,
     EVACUATION_ENDED,
-    /** Nodes have come, changed or gone because Kubernetes says so. */
+    /** Kubernetes discovery added, changed or removed nodes. */
     NODES_DISCOVERED,
-    /** Read where a newer version has journaled what this one doesn't know yet; never recorded. Its evidence has the type. */
+    /** An event type that was written by a newer version. Never recorded; the original type is in the evidence. */
     UNKNOWN
 }

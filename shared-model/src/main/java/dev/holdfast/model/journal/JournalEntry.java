@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A fact to be journaled with the change that it explains.
+ * An event to record in the journal together with the change that it explains.
  *
- * @param actor who caused it: a token's name, or a service's
- * @param message one sentence for people
- * @param evidence what the decision rests on; values are JSON values (text, numbers, booleans, lists, maps)
+ * @param actor the name of the token or service that caused the event
+ * @param message one human-readable sentence
+ * @param evidence the data behind the decision, as JSON values (strings, numbers, booleans, lists, maps)
  */
 public record JournalEntry(
         EventType type,
@@ -34,13 +34,13 @@ public record JournalEntry(
         return new JournalEntry(type, actor, Optional.of(subject), cluster, node, message, evidence);
     }
 
-    /** Names the cluster whose state changes; readers that follow the changes reload that cluster. */
+    /** Sets the cluster whose state changes. Consumers of the change feed reload that cluster. */
     public JournalEntry about(ClusterId subject) {
         return new JournalEntry(type, actor, region, Optional.of(subject), node, message, evidence);
     }
 
-    public JournalEntry about(ClusterId itsCluster, NodeId subject) {
-        return new JournalEntry(type, actor, region, Optional.of(itsCluster), Optional.of(subject), message, evidence);
+    public JournalEntry about(ClusterId clusterId, NodeId subject) {
+        return new JournalEntry(type, actor, region, Optional.of(clusterId), Optional.of(subject), message, evidence);
     }
 
     public JournalEntry with(Map<String, Object> newEvidence) {

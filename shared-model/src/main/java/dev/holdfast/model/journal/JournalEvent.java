@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A journaled fact.
+ * A recorded journal event.
  *
- * @param at by the store's clock
- * @param traceId of the request or task that caused it, as in the logs
+ * @param at the time on the store's clock
+ * @param traceId the trace ID of the request or task that caused the event, as in the logs
  */
 public record JournalEvent(Revision revision, Instant at, Optional<String> traceId, JournalEntry entry) {}

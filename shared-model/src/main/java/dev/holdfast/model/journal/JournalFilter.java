@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which journal events are wanted; empty members match everything. The times include {@code from} and exclude {@code to}. */
+/**
+ * A filter for journal events. Empty fields match all events. {@code from} is inclusive and {@code to} is exclusive.
+ */
 public record JournalFilter(
         Set<EventType> types,
         Optional<RegionId> region,

@@ -3,16 +3,16 @@ package dev.holdfast.model.journal;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** The number of a change of the cluster state: total, gapless, in commit order, from 1. */
+/** The sequence number of a change to the cluster state: totally ordered, gapless, in commit order, starting at 1. */
 public record Revision(@JsonValue long value) implements Comparable<Revision> {
 
-    /** Before the first change; also the version of what is not stored yet. */
+    /** The revision before the first change, and the version of a value that has not been stored. */
     public static final Revision NONE = new Revision(0);
 
     @JsonCreator
     public Revision {
         if (value < 0) {
-            throw new IllegalArgumentException("a revision is 0 or more, not " + value);
+            throw new IllegalArgumentException("a revision must not be negative (got " + value + ")");
         }
     }
 

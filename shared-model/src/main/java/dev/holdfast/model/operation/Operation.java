@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Work that takes longer than a request, its steps done and to be done.
+ * A long-running operation with its completed and pending steps.
  *
- * @param node the node it concerns, empty when it concerns the whole cluster
- * @param parameters what was asked for, as given
- * @param outcome why it ended as it did, in words for people; empty until it ends
- * @param version the revision that last changed it
+ * @param node the affected node; empty if the operation affects the whole cluster
+ * @param parameters the request parameters, as received
+ * @param outcome a human-readable reason for the result; empty until the operation ends
+ * @param version the revision of the last change
  */
 public record Operation(
         OperationId id,

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.UUID;
 
-/** Names an operation. */
+/** Identifies an operation. */
 public record OperationId(@JsonValue UUID value) {
 
-    /** Reads what {@link #toString} writes. Jackson and Spring find it by its name. */
+    /** Parses the output of {@link #toString}. Jackson and Spring find this method by its name. */
     @JsonCreator
-    public static OperationId valueOf(String written) {
-        return new OperationId(UUID.fromString(written));
+    public static OperationId valueOf(String text) {
+        return new OperationId(UUID.fromString(text));
     }
 
     @Override

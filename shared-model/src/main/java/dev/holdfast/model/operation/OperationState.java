@@ -1,11 +1,11 @@
 package dev.holdfast.model.operation;
 
-/** How far an operation has come. */
+/** The state of an operation. */
 public enum OperationState {
     RUNNING,
-    /** Goes on when an operator confirms; the running step says what. */
+    /** Continues after an operator confirms. The running step states what must be confirmed. */
     WAITING_FOR_OPERATOR,
-    /** A cancel was asked for; the running step is brought to a safe end. */
+    /** Cancellation was requested, and the running step is being stopped safely. */
     CANCELLING,
     SUCCEEDED,
     FAILED,

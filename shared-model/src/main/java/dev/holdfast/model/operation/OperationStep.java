@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * One step of an operation.
  *
- * @param kind what it does, such as {@code drain}; unique together with the node
- * @param detail how it stands, in words for people
+ * @param kind the action, such as {@code drain}; unique in combination with the node
+ * @param detail a human-readable status
  */
 public record OperationStep(
         String kind,

@@ -1,14 +1,17 @@
 package dev.holdfast.model.operation;
 
-/** What an operation does. */
+/** The type of an operation. */
 public enum OperationType {
-    /** Lets one node finish its requests and gives it no new ones. */
+    /** Stops new requests to one node and lets its in-flight requests complete. */
     DRAIN,
     /** Drains one node and takes it out of service. */
     MAINTENANCE,
-    /** Brings one node back from draining or maintenance and waits until it serves. */
+    /** Returns one node from draining or maintenance and waits until it is serving. */
     ENABLE,
-    /** Drains, restarts and brings back every node of a cluster, a few at a time; in a PostgreSQL cluster, every server. */
+    /**
+     * Drains, restarts and enables all nodes of a cluster, a few at a time. In a PostgreSQL cluster, restarts every
+     * server.
+     */
     ROLLING_RESTART,
     /** Restarts the server of one PostgreSQL node. */
     RESTART

@@ -1,6 +1,6 @@
 package dev.holdfast.model.operation;
 
-/** How far a step of an operation has come. */
+/** The state of an operation step. */
 public enum StepState {
     PENDING,
     RUNNING,

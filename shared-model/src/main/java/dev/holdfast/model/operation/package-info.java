@@ -1,4 +1,4 @@
-/** Work that takes longer than a request. */
+/** Long-running operations. */
 @NullMarked
 package dev.holdfast.model.operation;
 

@@ -5,33 +5,37 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** A whole name in the DNS, in lower case and with its last dot, such as {@code orders.example.org.}. */
+/** A fully qualified DNS name in lowercase with a trailing dot, such as {@code orders.example.org.}. */
 public record DnsName(String value) {
 
-    /** Leaves room for what stands beside a name in one string of a TXT record, which has 255 bytes. */
+    /** Leaves space for the other content of a 255-byte TXT record string that contains the name. */
     private static final int MAX_LENGTH = 240;
 
     private static final String LABEL = "[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?";
 
-    private static final Pattern FORM = Pattern.compile("(" + LABEL + "\\.)+");
+    private static final Pattern PATTERN = Pattern.compile("(" + LABEL + "\\.)+");
 
     public DnsName {
-        if (value.length() > MAX_LENGTH || !FORM.matcher(value).matches()) {
-            throw new IllegalArgumentException("a name in the DNS is at most " + MAX_LENGTH
-                    + " letters, digits, hyphens and underscores, in labels between dots, such as"
-                    + " \"orders.example.org.\"");
+        if (value.length() > MAX_LENGTH || !PATTERN.matcher(value).matches()) {
+            throw new IllegalArgumentException("a DNS name must have at most " + MAX_LENGTH
+                    + " characters, in dot-separated labels of letters, digits, hyphens and underscores,"
+                    + " such as \"orders.example.org.\"");
         }
     }
 
-    /** Reads a name in any case, with or without its last dot; anything else is an {@link IllegalArgumentException}. */
+    /**
+     * Parses a name in any case, with or without the trailing dot.
+     *
+     * @throws IllegalArgumentException if the name is invalid
+     */
     @JsonCreator
-    public static DnsName parse(String written) {
-        String lower = written.toLowerCase(Locale.ROOT);
+    public static DnsName parse(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
         return new DnsName(lower.endsWith(".") ? lower : lower + ".");
     }
 
-    /** Whether it stands below {@code zone}, and is not the zone itself. */
-    public boolean isBelow(DnsName zone) {
+    /** Returns whether this name is within {@code zone} and is not the zone itself. */
+    public boolean isSubdomainOf(DnsName zone) {
         return value.endsWith("." + zone.value);
     }
 

@@ -4,12 +4,12 @@ import dev.holdfast.model.topology.Endpoint;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/** IP addresses of nodes, as records and Services need them; nothing is looked up. */
+/** Extracts the IP addresses of nodes for DNS records and Services, without any DNS lookup. */
 public final class IpAddress {
 
     private IpAddress() {}
 
-    /** The host of the endpoint, if it is an IP address; empty for a name. */
+    /** Returns the host of the endpoint if it is an IP address; empty for a host name. */
     public static Optional<InetAddress> of(Endpoint endpoint) {
         try {
             return Optional.of(InetAddress.ofLiteral(endpoint.host()));

@@ -15,27 +15,27 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * Where the nodes of a cluster are published.
+ * The targets to which the nodes of a cluster are published.
  *
- * @param dns by dynamic update of a DNS server; default: nowhere
- * @param kubernetes as Services without selector; default: nowhere
+ * @param dns publication by dynamic DNS update; default: disabled
+ * @param kubernetes publication as Services without selectors; default: disabled
  */
 public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> kubernetes) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Publication {
         dns = requireNonNullElse(dns, Optional.empty());
         kubernetes = requireNonNullElse(kubernetes, Optional.empty());
     }
 
     /**
-     * Names whose A and AAAA records are kept; at least one of them.
+     * The DNS names whose A and AAAA records are managed. At least one name must be set.
      *
-     * @param zone that the server is primary of
-     * @param primary leads to the primary
-     * @param standbys leads to the standbys that take traffic
-     * @param nodes leads to all nodes that take traffic; for clusters without a primary
-     * @param ttl of the records, in whole seconds; default 5 s
+     * @param zone a zone for which the DNS server is the primary
+     * @param primary resolves to the primary
+     * @param standbys resolves to the serving standbys
+     * @param nodes resolves to all serving nodes; for clusters without a primary
+     * @param ttl the TTL of the records, in whole seconds; default 5 s
      */
     public record Dns(
             @NotNull DnsName zone,
@@ -46,7 +46,7 @@ public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> 
             @DurationMin(seconds = 1) @DurationMax(hours = 1)
             Duration ttl) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Dns {
             primary = requireNonNullElse(primary, Optional.empty());
             standbys = requireNonNullElse(standbys, Optional.empty());
@@ -54,24 +54,24 @@ public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> 
             ttl = requireNonNullElse(ttl, Duration.ofSeconds(5));
         }
 
-        /** Of a cluster that has a primary. */
+        /** Creates the settings for a cluster that has a primary. */
         public Dns(DnsName zone, Optional<DnsName> primary, Optional<DnsName> standbys, Duration ttl) {
             this(zone, primary, standbys, Optional.empty(), ttl);
         }
 
-        /** All that are kept. */
+        /** Returns all managed names. */
         public List<DnsName> names() {
             return Stream.of(primary, standbys, nodes).flatMap(Optional::stream).toList();
         }
     }
 
     /**
-     * Services whose EndpointSlices are kept; at least one of them.
+     * The Services whose EndpointSlices are managed. At least one Service must be set.
      *
-     * @param namespace where they are
-     * @param primary the Service that leads to the primary
-     * @param standbys the Service that leads to the standbys that take traffic
-     * @param port of the Services; default 5432
+     * @param namespace the namespace of the Services
+     * @param primary the Service that routes to the primary
+     * @param standbys the Service that routes to the serving standbys
+     * @param port the port of the Services; default 5432
      */
     public record Kubernetes(
             @NotNull @Pattern(regexp = NAME) String namespace,
@@ -79,20 +79,20 @@ public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> 
             Optional<@Pattern(regexp = SERVICE_NAME) String> standbys,
             @Min(1) @Max(65_535) Integer port) {
 
-        /** The form of a namespace. */
+        /** The pattern of a namespace name. */
         public static final String NAME = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
-        /** The form of a Service's name. Shorter than Kubernetes allows: the names of its slices are longer by what tells them apart. */
+        /** The pattern of a Service name. Shorter than Kubernetes allows, because EndpointSlice names add a suffix. */
         public static final String SERVICE_NAME = "[a-z]([a-z0-9-]{0,53}[a-z0-9])?";
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Kubernetes {
             primary = requireNonNullElse(primary, Optional.empty());
             standbys = requireNonNullElse(standbys, Optional.empty());
             port = requireNonNullElse(port, 5432);
         }
 
-        /** All that are kept. */
+        /** Returns the names of all managed Services. */
         public List<String> services() {
             return Stream.concat(primary.stream(), standbys.stream()).toList();
         }

@@ -1,4 +1,4 @@
-/** Where else than at the gateways the endpoints of a cluster are published, as declared. */
+/** Settings for publishing the endpoints of a cluster outside the gateways. */
 @NullMarked
 package dev.holdfast.model.publication;
 

@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The primary of an active-passive cluster, as stored.
+ * The stored primary of an active-passive cluster.
  *
- * @param paused nothing begins by itself while it is present
- * @param scheduled the switchover that is to begin at a time
- * @param hooks those that are due
- * @param version the revision that last changed it
+ * @param paused present while automatic failover is paused
+ * @param scheduled the scheduled switchover
+ * @param hooks the hooks that are due
+ * @param version the revision of the last change
  */
 public record ClusterPrimary(
         ClusterId cluster,
@@ -26,20 +26,20 @@ public record ClusterPrimary(
         Revision version) {
 
     public ClusterPrimary {
-        // Absent in a document of an older version.
+        // Absent in JSON written by an older version.
         hooks = requireNonNullElse(hooks, HookRuns.NONE);
     }
 
-    /** Who has paused automatic failover, and why. */
+    /** Who paused automatic failover, and why. */
     public record Pause(String by, String reason, Instant since) {}
 
-    /** Nothing is scheduled, and no hook is due. */
+    /** Creates an instance without a scheduled switchover or pending hooks. */
     public ClusterPrimary(ClusterId cluster, PrimaryRecord record, Optional<Pause> paused, Revision version) {
         this(cluster, record, paused, Optional.empty(), HookRuns.NONE, version);
     }
 
     public NodeRole roleOf(NodeId node) {
-        return record.reign().primary().equals(node) ? NodeRole.PRIMARY : NodeRole.STANDBY;
+        return record.primaryState().primary().equals(node) ? NodeRole.PRIMARY : NodeRole.STANDBY;
     }
 
     public ClusterPrimary with(PrimaryRecord next) {

@@ -10,47 +10,47 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which spares of an N+1 cluster take traffic, as stored.
+ * The stored spare state of an N+1 cluster.
  *
- * @param epoch grows with each spare that is activated or released
- * @param active those that do, the longest first
- * @param lacking how many nodes more would have to take traffic, and no spare is left for them
- * @param paused by whom and why spares neither begin nor cease to take traffic by themselves; empty when they do
- * @param work what is left to do where webhooks activate spares
- * @param version the revision that last changed it
+ * @param epoch increases each time a spare is activated or released
+ * @param active the spares that receive traffic, oldest activation first
+ * @param shortfall the number of additional nodes that are required but for which no spare is available
+ * @param paused present while automatic activation and release are paused
+ * @param pendingWork the pending work, if webhooks activate the spares
+ * @param version the revision of the last change
  */
 public record ClusterSpares(
         ClusterId cluster,
         long epoch,
         List<Activation> active,
-        int lacking,
+        int shortfall,
         Optional<ClusterPrimary.Pause> paused,
-        SpareWork work,
+        PendingSpareWork pendingWork,
         Revision version) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in a document of an older version.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
     public ClusterSpares {
         active = List.copyOf(active);
         paused = requireNonNullElse(paused, Optional.empty());
-        work = requireNonNullElse(work, SpareWork.NONE);
+        pendingWork = requireNonNullElse(pendingWork, PendingSpareWork.NONE);
     }
 
     /**
-     * A spare that takes traffic, and since when.
+     * The activation of a spare.
      *
-     * @param lost for which regular node it stands in; empty when it is none in particular
+     * @param replacedNode the regular node that the spare replaces; empty if it replaces no specific node
      */
-    public record Activation(NodeId spare, Instant since, Optional<NodeId> lost) {
+    public record Activation(NodeId spare, Instant since, Optional<NodeId> replacedNode) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in a document of an older version.
+        @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
         public Activation {
-            lost = requireNonNullElse(lost, Optional.empty());
+            replacedNode = requireNonNullElse(replacedNode, Optional.empty());
         }
     }
 
-    /** Before any spare was needed. */
+    /** Returns the state of a cluster that has never needed a spare. */
     public static ClusterSpares none(ClusterId cluster) {
-        return new ClusterSpares(cluster, 0, List.of(), 0, Optional.empty(), SpareWork.NONE, Revision.NONE);
+        return new ClusterSpares(cluster, 0, List.of(), 0, Optional.empty(), PendingSpareWork.NONE, Revision.NONE);
     }
 
     public boolean isActive(NodeId node) {
@@ -58,18 +58,18 @@ public record ClusterSpares(
     }
 
     public ClusterSpares withEpoch(long newEpoch) {
-        return new ClusterSpares(cluster, newEpoch, active, lacking, paused, work, version);
+        return new ClusterSpares(cluster, newEpoch, active, shortfall, paused, pendingWork, version);
     }
 
     public ClusterSpares withVersion(Revision newVersion) {
-        return new ClusterSpares(cluster, epoch, active, lacking, paused, work, newVersion);
+        return new ClusterSpares(cluster, epoch, active, shortfall, paused, pendingWork, newVersion);
     }
 
     public ClusterSpares withPaused(Optional<ClusterPrimary.Pause> pause) {
-        return new ClusterSpares(cluster, epoch, active, lacking, pause, work, version);
+        return new ClusterSpares(cluster, epoch, active, shortfall, pause, pendingWork, version);
     }
 
-    public ClusterSpares withWork(SpareWork left) {
-        return new ClusterSpares(cluster, epoch, active, lacking, paused, left, version);
+    public ClusterSpares withPendingWork(PendingSpareWork newPendingWork) {
+        return new ClusterSpares(cluster, epoch, active, shortfall, paused, newPendingWork, version);
     }
 }

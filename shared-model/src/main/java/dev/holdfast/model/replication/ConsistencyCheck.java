@@ -6,12 +6,12 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 
 /**
- * A query whose result has to be the same on the primary and on its standbys.
+ * A query that must return the same result on the primary and its standbys.
  *
- * @param name no two checks of a cluster share one
- * @param database that it is run in
- * @param sql one SELECT that returns one row. It is run in a transaction that can only read, with the rights of
- *     {@code pg_read_all_data} and no others
+ * @param name unique among the checks of a cluster
+ * @param database the database in which the query runs
+ * @param sql a single SELECT that returns one row; it runs in a read-only transaction with only the privileges of
+ *     {@code pg_read_all_data}
  */
 public record ConsistencyCheck(
         @NotNull
@@ -23,13 +23,14 @@ public record ConsistencyCheck(
 
         @NotBlank @Size(max = 63) String database,
 
-        @NotNull @Size(max = LONGEST_SQL) @Pattern(regexp = ONE_SELECT, message = IS_NOT_ONE_SELECT)
+        @NotNull @Size(max = MAX_SQL_LENGTH) @Pattern(regexp = SINGLE_SELECT_PATTERN, message = SINGLE_SELECT_MESSAGE)
         String sql) {
 
-    /** Characters. What is longer belongs in a view, or a function. */
-    public static final int LONGEST_SQL = 2000;
+    /** In characters. Longer queries belong in a view or function. */
+    public static final int MAX_SQL_LENGTH = 2000;
 
-    public static final String ONE_SELECT = "(?is)\\s*(select|with)\\b[^;]*";
+    public static final String SINGLE_SELECT_PATTERN = "(?is)\\s*(select|with)\\b[^;]*";
 
-    public static final String IS_NOT_ONE_SELECT = "must be one SELECT, and hold no semicolon, also not at its end";
+    public static final String SINGLE_SELECT_MESSAGE =
+            "must be a single SELECT without any semicolon, including a trailing one";
 }

@@ -5,18 +5,18 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Short names for long texts. */
+/** Computes short digests of text. */
 public final class Digest {
 
     private Digest() {}
 
-    /** The first bytes of the text's SHA-256, of which there are 32, in hexadecimal. */
+    /** Returns the first {@code bytes} bytes (at most 32) of the text's SHA-256, in hexadecimal. */
     public static String of(String text, int bytes) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, bytes);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
         }
     }
 }

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param durabilityRisks reasons why the synchronous quorum may lack acknowledged writes; empty if there are none
  * @param risksEndAt the primary's WAL position after the causes had ended; the risks end when the quorum has flushed it
  */
-public record DriftStatus(Map<NodeId, Instant> journaled, List<String> durabilityRisks, Optional<Position> risksEndAt) {
+public record DriftStatus(
+        Map<NodeId, Instant> journaled, List<String> durabilityRisks, Optional<WalPosition> risksEndAt) {
 
     public static final DriftStatus NONE = new DriftStatus(Map.of(), List.of(), Optional.empty());
 

@@ -12,21 +12,21 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * Called with POST when a primary is replaced. The body tells the failover; any status of 2xx is success. What fails for a
- * moment is called again within {@code timeout}, with the same {@code Idempotency-Key}.
+ * A webhook that is called with POST when a primary is replaced. The body describes the failover, and any 2xx status
+ * means success. Transient failures are retried within {@code timeout}, with the same {@code Idempotency-Key}.
  *
- * @param name no two hooks of a cluster share one
- * @param url http or https, without user, password and query; shown to everyone
- * @param timeout of all calls of one run together; default 2 s before, 10 s after
+ * @param name unique among the hooks of a cluster
+ * @param url http or https, without user, password or query; visible to all users
+ * @param timeout the total for all attempts of one run; default 2 s for BEFORE and 10 s for AFTER
  * @param onFailure default {@code CONTINUE}
- * @param authorization the value of the header {@code Authorization}, such as {@code "Bearer …"}; a secret
+ * @param authorization the value of the {@code Authorization} header, such as {@code "Bearer …"}; a secret
  */
 public record FailoverHook(
         @NotNull
         @Size(max = 63)
         @Pattern(
                 regexp = "[a-z0-9]([a-z0-9-]*[a-z0-9])?",
-                message = "must be lower-case letters, digits and hyphens, such as \"tell-on-call\"")
+                message = "must be lower-case letters, digits and hyphens, such as \"notify-on-call\"")
         String name,
 
         @NotNull
@@ -46,39 +46,41 @@ public record FailoverHook(
                         String>
                 authorization) {
 
-    /** When it is called. */
+    /** When the hook is called. */
     public enum When {
-        /** A switchover waits for it before the primary is stopped; a failover doesn't wait, and calls it beside fencing. */
+        /**
+         * A switchover waits for the hook before stopping the primary. A failover calls it in parallel with fencing.
+         */
         BEFORE,
-        /** Once writes are acknowledged and verified again, or it was given up. */
+        /** After writes are acknowledged and verified again, or after the failover was aborted. */
         AFTER
     }
 
-    /** What its failure means. */
+    /** The effect of a hook failure. */
     public enum OnFailure {
-        /** It is journaled. */
+        /** The failure is recorded in the journal. */
         CONTINUE,
-        /** The switchover is given up before its primary is stopped. Failovers go on. */
-        REFUSE
+        /** A switchover is aborted before the primary is stopped. A failover continues. */
+        ABORT
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public FailoverHook {
         timeout = requireNonNullElse(timeout, when == When.AFTER ? Duration.ofSeconds(10) : Duration.ofSeconds(2));
         onFailure = requireNonNullElse(onFailure, OnFailure.CONTINUE);
         authorization = requireNonNullElse(authorization, Optional.empty());
     }
 
-    /** The hook as it may be shown to anyone. */
-    public FailoverHook withHiddenSecret() {
-        return withAuthorization(authorization.map(secret -> RestartHook.HIDDEN));
+    /** Returns a copy with secrets masked. */
+    public FailoverHook withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
     }
 
     public FailoverHook withAuthorization(Optional<String> value) {
         return new FailoverHook(name, url, when, timeout, onFailure, value);
     }
 
-    /** Leaves the secret out. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "FailoverHook[name=" + name + ", url=" + url + ", when=" + when + ", timeout=" + timeout + ", onFailure="

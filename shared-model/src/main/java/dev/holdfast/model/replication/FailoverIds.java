@@ -11,7 +11,11 @@ public final class FailoverIds {
 
     private FailoverIds() {}
 
-    /** @param epoch in which the failover, switchover or spare activation began */
+    /**
+     * Formats a failover ID.
+     *
+     * @param epoch the epoch in which the failover, switchover or spare activation started
+     */
     public static String of(ClusterId cluster, long epoch) {
         return cluster + INFIX + epoch;
     }

@@ -1,25 +1,26 @@
 package dev.holdfast.model.replication;
 
-/** What holds of a cluster's primary. A phase is a promise; work happens on edges. */
+/** The phase of the failover state machine. Each phase is an invariant; work happens on transitions. */
 public enum FailoverPhase {
-    STEADY("the primary is believed to take writes, and nothing runs"),
-    SUSPECTED("the primary may be lost; the agents are being asked, and nothing has been done about it yet"),
-    FENCING(
-            "a new epoch has begun, and no node is promoted in it yet; standbys are being detached, or the primary stopped"),
-    PROMOTING(
-            "no older primary can acknowledge a write, the candidate holds every acknowledged one, and only it may be promoted"),
-    REPOINTING("there is one primary of this epoch; the others are being told to follow it"),
-    VERIFYING("enough standbys follow for writes to be acknowledged; it is being checked that they are"),
-    RECOVERING("writes are acknowledged; the remaining nodes rejoin and the synchronous settings grow strong again"),
-    BLOCKED("the primary may be lost and Holdfast will not act by itself; the reason stands beside it");
+    STEADY("the primary is assumed to accept writes, and no failover is in progress"),
+    SUSPECTED("the primary may have failed; the agents are being queried, and no action has been taken yet"),
+    FENCING("a new epoch has started and no node is promoted in it yet; standbys are being detached,"
+            + " or the primary is being stopped"),
+    PROMOTING("no previous primary can acknowledge a write; the candidate has every acknowledged write"
+            + " and is the only node that may be promoted"),
+    REPOINTING("this epoch has one primary; the other nodes are being repointed to it"),
+    VERIFYING("enough standbys follow the primary to acknowledge writes; a test write is being verified"),
+    RECOVERING(
+            "writes are acknowledged; the remaining nodes are rejoining and the synchronous quorum is being restored"),
+    BLOCKED("the primary may have failed and Holdfast will not act automatically; see the blocked reason");
 
-    private final String promise;
+    private final String description;
 
-    FailoverPhase(String promise) {
-        this.promise = promise;
+    FailoverPhase(String description) {
+        this.description = description;
     }
 
-    public String promise() {
-        return promise;
+    public String description() {
+        return description;
     }
 }

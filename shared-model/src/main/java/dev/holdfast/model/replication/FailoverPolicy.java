@@ -14,17 +14,17 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How a cluster wants its primary replaced. Absent members take the defaults.
+ * The failover settings of a cluster. Omitted fields take their defaults.
  *
  * @param durability default {@code QUORUM}
- * @param synchronousStandbys how many standbys acknowledge each write in quorum durability, at least 1; ignored in async;
+ * @param synchronousStandbys the number of standbys that acknowledge each write, at least 1; ignored in async mode;
  *     default 1
- * @param onCrash what to do when the primary's agent knows that PostgreSQL has exited; default {@code FAIL_OVER}
- * @param maximumLagOnFailover async: how much of the log, in bytes, may be lost without an operator's word; default
- *     1048576 (1 MiB)
- * @param hooks called before and after; default: none
- * @param verification what is compared afterwards; default: nothing
- * @param onStandbyLoss what a primary in quorum durability does without any standby; default {@code WAIT}
+ * @param onCrash the action when the agent reports that the primary has exited; default {@code FAIL_OVER}
+ * @param maximumLagOnFailover async mode: the bytes of WAL that may be lost without operator approval; default 1048576
+ *     (1 MiB)
+ * @param hooks the hooks that are called before and after a failover; default: none
+ * @param verification the consistency checks that run after a failover; default: none
+ * @param onStandbyLoss the behavior of a quorum primary that has no standby; default {@code WAIT}
  */
 public record FailoverPolicy(
         Durability durability,
@@ -40,11 +40,14 @@ public record FailoverPolicy(
     public static final FailoverPolicy DEFAULT =
             new FailoverPolicy(Durability.QUORUM, 1, OnCrash.FAIL_OVER, 1L << 20, Timing.DEFAULT, Flapping.DEFAULT);
 
-    /** What an acknowledged write may rely on. */
+    /** The durability guarantee of an acknowledged write. */
     public enum Durability {
         QUORUM,
         ASYNC,
-        /** The data is the service's own matter: what counts is that the old primary is fenced. Only of webhook clusters. */
+        /**
+         * The service manages its own data, and Holdfast only ensures that the old primary is fenced. Webhook clusters
+         * only.
+         */
         FENCE
     }
 
@@ -57,24 +60,23 @@ public record FailoverPolicy(
     }
 
     public enum OnCrash {
-        /** Start PostgreSQL again where it was; fail over when observers agree that it stays away. */
+        /** Restart PostgreSQL in place, and fail over if the observers agree that it remains down. */
         RESTART,
-        /** Fail over at once when enough synchronous standbys are ready, else restart. */
+        /** Fail over immediately if enough synchronous standbys are ready; otherwise restart. */
         FAIL_OVER
     }
 
     /**
-     * How long each thing may take.
+     * The timeouts of a failover.
      *
-     * @param freshness up to which age a report tells what is; default 1 s
-     * @param fence until enough standbys are detached, or a switchover's primary has stopped; default 10 s
-     * @param promote until the candidate takes writes; default 10 s
-     * @param verify until a write has been read back; default 10 s
-     * @param recover until every node follows again, before that is left to the steady state; default 5 min
-     * @param lease async: how long the primary may acknowledge without hearing from a controller; default 10 s
-     * @param leaseMargin async: what is added before the lease counts as run out, for clocks of different speed; default 1 s
-     * @param start until the server of a primary that has exited runs again in its place, before another is promoted; default
-     *     30 s
+     * @param freshness the maximum age at which an agent report is considered current; default 1 s
+     * @param fence the time to detach enough standbys, or to stop the primary in a switchover; default 10 s
+     * @param promote the time for the candidate to accept writes; default 10 s
+     * @param verify the time to write and read back a test row; default 10 s
+     * @param recover the time for all nodes to rejoin, after which this is left to the steady state; default 5 min
+     * @param lease async mode: how long the primary may acknowledge writes without a controller; default 10 s
+     * @param leaseMargin async mode: the allowance for clock drift before a lease counts as expired; default 1 s
+     * @param start the time for a crashed primary to restart in place before a standby is promoted; default 30 s
      */
     public record Timing(
             @DurationMin(millis = 100) @DurationMax(minutes = 1)
@@ -101,7 +103,7 @@ public record FailoverPolicy(
             @DurationMin(millis = 100) @DurationMax(hours = 24)
             Duration start) {
 
-        private static final Duration USUAL_START = Duration.ofSeconds(30);
+        private static final Duration DEFAULT_START_TIMEOUT = Duration.ofSeconds(30);
 
         public static final Timing DEFAULT = new Timing(
                 Duration.ofSeconds(1),
@@ -111,7 +113,7 @@ public record FailoverPolicy(
                 Duration.ofMinutes(5),
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(1),
-                USUAL_START);
+                DEFAULT_START_TIMEOUT);
 
         public Timing {
             freshness = requireNonNullElse(freshness, Duration.ofSeconds(1));
@@ -121,10 +123,10 @@ public record FailoverPolicy(
             recover = requireNonNullElse(recover, Duration.ofMinutes(5));
             lease = requireNonNullElse(lease, Duration.ofSeconds(10));
             leaseMargin = requireNonNullElse(leaseMargin, Duration.ofSeconds(1));
-            start = requireNonNullElse(start, USUAL_START);
+            start = requireNonNullElse(start, DEFAULT_START_TIMEOUT);
         }
 
-        /** With the usual time to start. */
+        /** Creates timeouts with the default start timeout. */
         public Timing(
                 Duration freshness,
                 Duration fence,
@@ -133,12 +135,13 @@ public record FailoverPolicy(
                 Duration recover,
                 Duration lease,
                 Duration leaseMargin) {
-            this(freshness, fence, promote, verify, recover, lease, leaseMargin, USUAL_START);
+            this(freshness, fence, promote, verify, recover, lease, leaseMargin, DEFAULT_START_TIMEOUT);
         }
     }
 
     /**
-     * More than {@code limit} automatic failovers within {@code window} need an operator's acknowledgement.
+     * Flap protection: more than {@code limit} automatic failovers within {@code window} require an operator's
+     * acknowledgment.
      *
      * @param limit default 3
      * @param window default 1 h
@@ -158,10 +161,11 @@ public record FailoverPolicy(
     }
 
     /**
-     * What has to be the same on the new primary and on a standby of it, once writes are acknowledged again. It holds nobody up.
+     * The consistency checks that compare the new primary with a standby once writes are acknowledged again. They do
+     * not block clients.
      *
      * @param checks default: none
-     * @param timeout of each query, and of the wait for a standby before it; default 5 s
+     * @param timeout applies separately to each query and to the wait for the standby before it; default 5 s
      */
     public record Verification(
             @Size(max = 20) List<@NotNull @Valid ConsistencyCheck> checks,
@@ -189,7 +193,7 @@ public record FailoverPolicy(
         onStandbyLoss = requireNonNullElse(onStandbyLoss, OnStandbyLoss.WAIT);
     }
 
-    /** Without hooks and checks. */
+    /** Creates a policy without hooks or consistency checks. */
     public FailoverPolicy(
             Durability durability,
             Integer synchronousStandbys,
@@ -209,12 +213,12 @@ public record FailoverPolicy(
                 OnStandbyLoss.WAIT);
     }
 
-    /** As it may be shown to anyone. */
-    public FailoverPolicy withHiddenSecrets() {
-        return with(hooks.stream().map(FailoverHook::withHiddenSecret).toList());
+    /** Returns a copy with secrets masked. */
+    public FailoverPolicy withMaskedSecrets() {
+        return with(hooks.stream().map(FailoverHook::withMaskedSecret).toList());
     }
 
-    public FailoverPolicy with(List<FailoverHook> others) {
+    public FailoverPolicy with(List<FailoverHook> newHooks) {
         return new FailoverPolicy(
                 durability,
                 synchronousStandbys,
@@ -222,12 +226,12 @@ public record FailoverPolicy(
                 maximumLagOnFailover,
                 timing,
                 flapping,
-                others,
+                newHooks,
                 verification,
                 onStandbyLoss);
     }
 
-    /** The hook of that name, if one is declared. */
+    /** Returns the hook with this name, if it is declared. */
     public Optional<FailoverHook> hook(String name) {
         return hooks.stream().filter(hook -> hook.name().equals(name)).findFirst();
     }

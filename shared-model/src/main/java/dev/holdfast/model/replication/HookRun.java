@@ -4,43 +4,43 @@ import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 
 /**
- * A hook that is due, as it is to be told.
+ * A pending hook call and its payload.
  *
- * @param failover the cluster and the epoch in which it began, such as {@code orders-7}
- * @param hook its name
- * @param epoch when the hook became due
- * @param from the primary when the failover began; of a spare that is activated the node whose place it takes, if it is anybody's
- * @param to the primary after it; before it, whom an operator wants, if anybody; of a spare that is activated, the spare
- * @param reason why the failover was begun
- * @param refused why a switchover is not to go on; the call is over then
+ * @param failover the ID of the failover, made of the cluster and the epoch in which it started
+ * @param hook the name of the hook
+ * @param epoch the epoch in which the hook became due
+ * @param from the primary when the failover started; for a spare activation, the replaced node, if any
+ * @param to the new primary, or before the failover the requested target, if any; for a spare activation, the spare
+ * @param reason why the failover was started
+ * @param rejectionReason why the hook rejected the switchover; if present, the call has finished
  */
 public record HookRun(
         String failover,
         String hook,
         FailoverHook.When when,
         Outcome outcome,
-        Handover.Kind kind,
+        ActiveFailover.Kind kind,
         long epoch,
         FailoverPhase phase,
         Optional<NodeId> from,
         Optional<NodeId> to,
         String reason,
-        Optional<String> refused) {
+        Optional<String> rejectionReason) {
 
-    /** How the failover stands that is told of. */
+    /** The status of the failover that is reported to the hook. */
     public enum Outcome {
-        BEGUN,
+        STARTED,
         COMPLETED,
         CANCELLED,
-        GIVEN_UP
+        ABORTED
     }
 
-    /** The same for each call of this run, and for no other. */
+    /** Returns a key that is unique to this run and the same for all of its attempts. */
     public String key() {
         return failover + "-" + hook;
     }
 
-    public HookRun refused(String why) {
-        return new HookRun(failover, hook, when, outcome, kind, epoch, phase, from, to, reason, Optional.of(why));
+    public HookRun withRejection(String rejection) {
+        return new HookRun(failover, hook, when, outcome, kind, epoch, phase, from, to, reason, Optional.of(rejection));
     }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * The hooks of a cluster that are due and not known to have been called.
  *
- * @param failover the one that runs, as in {@link HookRun#failover()}, if its hooks have to be minded
- * @param runs the oldest first
+ * @param failover the failover in progress, as in {@link HookRun#failover()}, if its hooks must be tracked
+ * @param runs oldest first
  */
 public record HookRuns(Optional<String> failover, List<HookRun> runs) {
 
@@ -18,20 +18,20 @@ public record HookRuns(Optional<String> failover, List<HookRun> runs) {
         runs = List.copyOf(runs);
     }
 
-    /** Whether a hook before the running failover hasn't been called, or refuses it. */
-    public boolean holdBack() {
-        return runs.stream().anyMatch(this::isBeforeRunning);
+    /** Returns whether a BEFORE hook of the active failover is pending or has rejected it. */
+    public boolean blocksFailover() {
+        return runs.stream().anyMatch(this::isBeforeHookOfActiveFailover);
     }
 
-    /** Why the running failover is refused by a hook before it. */
-    public Optional<String> refused() {
+    /** Returns the reason why a BEFORE hook rejected the active failover, if one did. */
+    public Optional<String> rejected() {
         return runs.stream()
-                .filter(this::isBeforeRunning)
-                .flatMap(run -> run.refused().stream())
+                .filter(this::isBeforeHookOfActiveFailover)
+                .flatMap(run -> run.rejectionReason().stream())
                 .findFirst();
     }
 
-    private boolean isBeforeRunning(HookRun run) {
+    private boolean isBeforeHookOfActiveFailover(HookRun run) {
         return run.when() == FailoverHook.When.BEFORE
                 && failover.filter(run.failover()::equals).isPresent();
     }
@@ -48,23 +48,23 @@ public record HookRuns(Optional<String> failover, List<HookRun> runs) {
                 runs.stream().filter(run -> !run.key().equals(called.key())).toList());
     }
 
-    /** The call has ended, and the failover is not to go on. */
-    public HookRuns refused(HookRun called, String why) {
+    /** Returns a copy in which the call has finished and rejected the failover. */
+    public HookRuns rejected(HookRun called, String reason) {
         return new HookRuns(
                 failover,
                 runs.stream()
-                        .map(run -> run.key().equals(called.key()) ? run.refused(why) : run)
+                        .map(run -> run.key().equals(called.key()) ? run.withRejection(reason) : run)
                         .toList());
     }
 
-    public HookRuns running(String began) {
-        return new HookRuns(Optional.of(began), runs);
+    public HookRuns withActiveFailover(String failoverId) {
+        return new HookRuns(Optional.of(failoverId), runs);
     }
 
-    /** Nothing runs any more; refusals have had their effect. */
-    public HookRuns ended() {
+    /** Returns a copy without an active failover. Rejections have taken effect and are removed. */
+    public HookRuns withoutActiveFailover() {
         return new HookRuns(
                 Optional.empty(),
-                runs.stream().filter(run -> run.refused().isEmpty()).toList());
+                runs.stream().filter(run -> run.rejectionReason().isEmpty()).toList());
     }
 }

@@ -7,22 +7,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A position in PostgreSQL's write-ahead log, written as PostgreSQL does: {@code 16/B374D848}.
+ * A PostgreSQL log sequence number (LSN), in PostgreSQL's notation: {@code 16/B374D848}.
  *
- * @param value in bytes from the beginning of the log; unsigned
+ * @param value the unsigned byte offset from the start of the WAL
  */
 public record Lsn(long value) implements Comparable<Lsn> {
 
     public static final Lsn ZERO = new Lsn(0);
 
-    private static final Pattern WRITTEN = Pattern.compile("([0-9A-Fa-f]{1,8})/([0-9A-Fa-f]{1,8})");
+    private static final Pattern PATTERN = Pattern.compile("([0-9A-Fa-f]{1,8})/([0-9A-Fa-f]{1,8})");
 
-    /** Reads {@code 16/B374D848}; anything else is an {@link IllegalArgumentException} with an example. */
+    /**
+     * Parses an LSN such as {@code 16/B374D848}.
+     *
+     * @throws IllegalArgumentException if the format is invalid
+     */
     @JsonCreator
-    public static Lsn parse(String written) {
-        Matcher matcher = WRITTEN.matcher(written);
+    public static Lsn parse(String text) {
+        Matcher matcher = PATTERN.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("a log position is two hexadecimal numbers, such as \"16/B374D848\"");
+            throw new IllegalArgumentException(
+                    "a WAL position (LSN) must be two hexadecimal numbers, such as \"16/B374D848\"");
         }
         return new Lsn(Long.parseLong(matcher.group(1), 16) << 32 | Long.parseLong(matcher.group(2), 16));
     }
@@ -31,7 +36,7 @@ public record Lsn(long value) implements Comparable<Lsn> {
         return compareTo(other) < 0;
     }
 
-    /** How many bytes this is ahead of {@code other}; 0 when it isn't. */
+    /** Returns the number of bytes by which this LSN is ahead of {@code other}; 0 if it is not ahead. */
     public long bytesAheadOf(Lsn other) {
         return compareTo(other) <= 0 ? 0 : value - other.value;
     }

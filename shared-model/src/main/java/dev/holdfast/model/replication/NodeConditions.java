@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param applyDelay {@code recovery_min_apply_delay}; zero if replay is not delayed
  * @param logicalSlots names of the logical replication slots that the node has as the primary, or would have after promotion
  * @param commandFailure the error of a command that has failed repeatedly within the last minutes
- * @param obstacle a fault that would make the node fail its part in a failover, as a phrase that follows the node's name
+ * @param blockedReason a fault that would make the node fail its part in a failover, as a phrase that follows the node's name
  * @param confirmed the highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary
  */
 public record NodeConditions(
@@ -21,8 +21,8 @@ public record NodeConditions(
         Duration applyDelay,
         List<String> logicalSlots,
         Optional<String> commandFailure,
-        Optional<String> obstacle,
-        Optional<Position> confirmed) {
+        Optional<String> blockedReason,
+        Optional<WalPosition> confirmed) {
 
     public static final NodeConditions NONE = new NodeConditions(
             Optional.empty(), Duration.ZERO, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -33,7 +33,7 @@ public record NodeConditions(
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);
         logicalSlots = List.copyOf(requireNonNullElse(logicalSlots, List.of()));
         commandFailure = requireNonNullElse(commandFailure, Optional.empty());
-        obstacle = requireNonNullElse(obstacle, Optional.empty());
+        blockedReason = requireNonNullElse(blockedReason, Optional.empty());
         confirmed = requireNonNullElse(confirmed, Optional.empty());
     }
 }

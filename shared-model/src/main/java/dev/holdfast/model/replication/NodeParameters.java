@@ -7,28 +7,31 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which of the declared parameters a node's server has.
+ * The status of the declared parameters on a node's server.
  *
- * @param digest of those that are in its configuration; see {@link ServerParameters#digest}. Empty while they are changed
- * @param refused the newest that it could not be run with; empty once others were taken up
- * @param pendingRestart the names of those that come into force when the server is restarted
- * @param ceilings in force, of {@link ServerParameters#CEILINGS}; empty when the server doesn't answer
+ * @param digest the digest of the configured parameters (see {@link ServerParameters#digest}); empty during a change
+ * @param rejected the latest parameters with which the server could not run; empty once others have been applied
+ * @param pendingRestart the names of the parameters that take effect at the next restart
+ * @param hotStandbyLimits the effective values of {@link ServerParameters#HOT_STANDBY_LIMITS}; empty if the server does not respond
  */
 public record NodeParameters(
-        String digest, Optional<Refused> refused, List<String> pendingRestart, Map<String, Long> ceilings) {
+        String digest,
+        Optional<RejectedParameters> rejected,
+        List<String> pendingRestart,
+        Map<String, Long> hotStandbyLimits) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in a document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public NodeParameters {
-        refused = requireNonNullElse(refused, Optional.empty());
+        rejected = requireNonNullElse(rejected, Optional.empty());
         pendingRestart = List.copyOf(requireNonNullElse(pendingRestart, List.of()));
-        ceilings = Map.copyOf(requireNonNullElse(ceilings, Map.of()));
+        hotStandbyLimits = Map.copyOf(requireNonNullElse(hotStandbyLimits, Map.of()));
     }
 
     /**
-     * Parameters that were taken back.
+     * Parameters that were rolled back.
      *
-     * @param digest of all that were given together
-     * @param reason as PostgreSQL tells it, with the name
+     * @param digest the digest of the whole parameter set
+     * @param reason the error from PostgreSQL, including the parameter name
      */
-    public record Refused(String digest, String reason) {}
+    public record RejectedParameters(String digest, String reason) {}
 }

@@ -19,46 +19,46 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * What makes the nodes of a cluster PostgreSQL servers that Holdfast runs. Absent members take the defaults.
+ * The settings of a cluster of PostgreSQL servers managed by Holdfast. Omitted fields take their defaults.
  *
- * @param failover how the primary is replaced
- * @param listeners where the gateways take connections for it
- * @param parameters of the servers, by name; default: none
+ * @param failover the failover policy
+ * @param listeners the gateway ports that accept connections for the cluster
+ * @param parameters server parameters by name; default: none
  */
 public record PostgresSettings(
         @Valid FailoverPolicy failover,
         @Valid Listeners listeners,
 
-        @Size(max = MOST_PARAMETERS)
+        @Size(max = MAX_PARAMETERS)
         Map<
-                        @Pattern(regexp = PARAMETER, message = "is no name of a parameter") String,
-                        @NotNull @Size(max = LONGEST_VALUE) String>
+                        @Pattern(regexp = PARAMETER_NAME_PATTERN, message = "must be a valid parameter name") String,
+                        @NotNull @Size(max = MAX_VALUE_LENGTH) String>
                 parameters) {
 
-    /** Of the three hundred and some that PostgreSQL has, nobody sets more. */
-    public static final int MOST_PARAMETERS = 200;
+    /** Sufficient in practice; PostgreSQL has between 300 and 400 parameters in total. */
+    public static final int MAX_PARAMETERS = 200;
 
-    /** Characters. */
-    public static final int LONGEST_VALUE = 1000;
+    /** In characters. */
+    public static final int MAX_VALUE_LENGTH = 1000;
 
-    /** As PostgreSQL writes them, those of extensions too. */
-    public static final String PARAMETER = "[a-z_][a-z0-9_]{0,62}(\\.[a-z_][a-z0-9_]{0,62})?";
+    /** Matches parameter names in PostgreSQL's notation, including those of extensions. */
+    public static final String PARAMETER_NAME_PATTERN = "[a-z_][a-z0-9_]{0,62}(\\.[a-z_][a-z0-9_]{0,62})?";
 
     public static final PostgresSettings DEFAULT = new PostgresSettings(FailoverPolicy.DEFAULT, Listeners.NONE);
 
     public PostgresSettings {
         failover = requireNonNullElse(failover, FailoverPolicy.DEFAULT);
         listeners = requireNonNullElse(listeners, Listeners.NONE);
-        // A member may be null in the document, which the validation tells.
+        // A value may be null in the document. Validation reports that later.
         parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));
     }
 
-    /** Without parameters. */
+    /** Creates settings without server parameters. */
     public PostgresSettings(FailoverPolicy failover, Listeners listeners) {
         this(failover, listeners, Map.of());
     }
 
-    /** How a proxy tells a server for whom it connects: a header before everything else, as text (1) or in binary form (2). */
+    /** The version of the PROXY protocol header that passes the client address to a server: text (1) or binary (2). */
     public enum ProxyProtocol {
         V1,
         V2
@@ -69,16 +69,16 @@ public record PostgresSettings(
     }
 
     /**
-     * The TCP ports of every gateway that lead to this cluster. No two clusters share one.
+     * The TCP ports on every gateway that route to this cluster. Ports are unique across clusters.
      *
-     * @param readWrite leads to the primary of the current epoch; default: none
-     * @param readOnly leads to healthy standbys that lag no further than {@code maximumLag}; default: none
+     * @param readWrite routes to the primary of the current epoch; default: none
+     * @param readOnly routes to healthy standbys whose lag is at most {@code maximumLag}; default: none
      * @param holdTimeout how long a new connection waits for a primary before it is refused; default 30 s
-     * @param connectTimeout of one try to reach a node; default 1 s
-     * @param idleTimeout after which a silent connection is closed; default 0, never
-     * @param maxConnections to this cluster through one gateway, those that wait included; default 1000
-     * @param maximumLag of a standby behind the primary, in bytes of the log; default 16777216 (16 MiB)
-     * @param proxyProtocol by which the gateways tell the nodes of their clients; default: none, they don't
+     * @param connectTimeout the timeout of one attempt to connect to a node; default 1 s
+     * @param idleTimeout the time after which an idle connection is closed; default 0 (never)
+     * @param maxConnections the limit for this cluster on each gateway, including waiting connections; default 1000
+     * @param maximumLag the maximum lag of a standby, in bytes of WAL; default 16777216 (16 MiB)
+     * @param proxyProtocol the PROXY protocol version that gateways send to nodes; default: disabled
      */
     public record Listeners(
             Optional<@Min(1) @Max(65_535) Integer> readWrite,
@@ -97,11 +97,11 @@ public record PostgresSettings(
             @Min(0) Long maximumLag,
             Optional<ProxyProtocol> proxyProtocol) {
 
-        @SuppressWarnings("NullAway") // Absent members take their defaults in the constructor.
+        @SuppressWarnings("NullAway") // The constructor replaces null with the default.
         public static final Listeners NONE =
                 new Listeners(Optional.empty(), Optional.empty(), null, null, null, null, null, Optional.empty());
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Listeners {
             readWrite = requireNonNullElse(readWrite, Optional.empty());
             readOnly = requireNonNullElse(readOnly, Optional.empty());
@@ -113,7 +113,7 @@ public record PostgresSettings(
             proxyProtocol = requireNonNullElse(proxyProtocol, Optional.empty());
         }
 
-        /** Nodes are told nothing of their clients. */
+        /** Creates listeners without the PROXY protocol. */
         public Listeners(
                 Optional<Integer> readWrite,
                 Optional<Integer> readOnly,
@@ -133,7 +133,7 @@ public record PostgresSettings(
                     Optional.empty());
         }
 
-        /** All that are in use. */
+        /** Returns all configured ports. */
         public List<Integer> ports() {
             return Stream.concat(readWrite.stream(), readOnly.stream()).toList();
         }

@@ -9,84 +9,86 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All that the store holds of a cluster's primary. Changed by compare-and-set on its {@link #number()}.
+ * The stored failover state of a cluster. Updated by compare-and-set on its {@link #fencingToken()}.
  *
  * @param since when the phase was entered
- * @param blocked why nothing is done; present exactly in {@code BLOCKED}
- * @param doubtful nodes that may hold another timeline of the same number as the primary's; they are cloned before they count again
- * @param failovers when the newest automatic failovers began, oldest first
- * @param notBefore until when no other failover begins by itself, after one had to be given up
- * @param servicing what is to be done to single nodes
- * @param openLosses former primaries until they are back, and it is known what their successors lack of them; oldest first
- * @param drift what follows from changes to the nodes that Holdfast did not make
+ * @param blocked why no action is taken; present if and only if the phase is {@code BLOCKED}
+ * @param pendingReinit nodes that may be on a different timeline with the same ID as the primary's; they must be cloned
+ *     before they count as standbys
+ * @param failovers the start times of the most recent automatic failovers, oldest first
+ * @param notBefore the earliest time for an automatic failover after one was aborted
+ * @param maintenanceTasks pending maintenance tasks for individual nodes
+ * @param pendingDataLossChecks former primaries that must return before their data loss can be measured, oldest first
+ * @param drift the consequences of changes to the nodes that Holdfast did not make
  */
 public record PrimaryRecord(
-        OrderNumber number,
+        FencingToken fencingToken,
         FailoverPhase phase,
         Instant since,
-        Reign reign,
-        Optional<Handover> handover,
-        Optional<Refusal> blocked,
-        Set<NodeId> doubtful,
+        PrimaryState primaryState,
+        Optional<ActiveFailover> activeFailover,
+        Optional<Rejection> blocked,
+        Set<NodeId> pendingReinit,
         List<Instant> failovers,
         Instant notBefore,
-        Servicing servicing,
-        List<OpenLoss> openLosses,
+        MaintenanceTasks maintenanceTasks,
+        List<PendingDataLossCheck> pendingDataLossChecks,
         DriftStatus drift) {
 
     public PrimaryRecord {
-        // Absent in a document that an older version has stored.
-        servicing = requireNonNullElse(servicing, Servicing.NONE);
-        openLosses = List.copyOf(requireNonNullElse(openLosses, List.of()));
+        // Absent in JSON written by an older version.
+        maintenanceTasks = requireNonNullElse(maintenanceTasks, MaintenanceTasks.NONE);
+        pendingDataLossChecks = List.copyOf(requireNonNullElse(pendingDataLossChecks, List.of()));
         drift = requireNonNullElse(drift, DriftStatus.NONE);
-        doubtful = Set.copyOf(doubtful);
+        pendingReinit = Set.copyOf(pendingReinit);
         failovers = List.copyOf(failovers);
         if (blocked.isPresent() != (phase == FailoverPhase.BLOCKED)) {
             throw new IllegalArgumentException(
-                    "a reason belongs to BLOCKED, and only to it: " + phase + ", " + blocked);
+                    "a blocked reason must be present if and only if the phase is BLOCKED (got " + phase + ", "
+                            + blocked + ")");
         }
     }
 
-    /** Nothing is to be done to single nodes, and no writes are known to be lost. */
+    /** Creates a record without maintenance tasks or pending data loss checks. */
     public PrimaryRecord(
-            OrderNumber number,
+            FencingToken token,
             FailoverPhase phase,
             Instant since,
-            Reign reign,
-            Optional<Handover> handover,
-            Optional<Refusal> blocked,
-            Set<NodeId> doubtful,
+            PrimaryState primaryState,
+            Optional<ActiveFailover> activeFailover,
+            Optional<Rejection> blocked,
+            Set<NodeId> pendingReinit,
             List<Instant> failovers,
             Instant notBefore) {
         this(
-                number,
+                token,
                 phase,
                 since,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 blocked,
-                doubtful,
+                pendingReinit,
                 failovers,
                 notBefore,
-                Servicing.NONE,
+                MaintenanceTasks.NONE,
                 List.of(),
                 DriftStatus.NONE);
     }
 
-    /** The record of a cluster whose primary runs with these settings, none of which are proven yet. */
-    public static PrimaryRecord initial(NodeId primary, int timeline, Synchronous wanted, Instant now) {
+    /** Returns the record of a cluster whose primary runs with the desired quorum, which is not yet guaranteed. */
+    public static PrimaryRecord initial(NodeId primary, int timeline, SyncQuorum desired, Instant now) {
         return new PrimaryRecord(
-                new OrderNumber(1, 1),
+                new FencingToken(1, 1),
                 FailoverPhase.STEADY,
                 now,
-                new Reign(
+                new PrimaryState(
                         primary,
                         true,
-                        List.of(new Reign.TimelineStart(timeline, Lsn.ZERO)),
+                        List.of(new PrimaryState.TimelineStart(timeline, Lsn.ZERO)),
                         timeline,
                         timeline,
-                        Synchronous.NONE,
-                        wanted,
+                        SyncQuorum.NONE,
+                        desired,
                         1,
                         Optional.empty(),
                         Optional.empty()),
@@ -95,162 +97,175 @@ public record PrimaryRecord(
                 Set.of(),
                 List.of(),
                 Instant.EPOCH,
-                Servicing.NONE,
+                MaintenanceTasks.NONE,
                 List.of(),
                 DriftStatus.NONE);
     }
 
-    public PrimaryRecord at(OrderNumber next) {
+    public PrimaryRecord withFencingToken(FencingToken next) {
         return new PrimaryRecord(
                 next,
                 phase,
                 since,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 blocked,
-                doubtful,
+                pendingReinit,
                 failovers,
                 notBefore,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 drift);
     }
 
-    public PrimaryRecord in(FailoverPhase next, Instant now, Optional<Refusal> reason) {
+    public PrimaryRecord transitionTo(FailoverPhase next, Instant now, Optional<Rejection> reason) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 next,
                 now,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 reason,
-                doubtful,
+                pendingReinit,
                 failovers,
                 notBefore,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 drift);
     }
 
-    public PrimaryRecord with(Reign next) {
+    public PrimaryRecord with(PrimaryState next) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 phase,
                 since,
                 next,
-                handover,
+                activeFailover,
                 blocked,
-                doubtful,
+                pendingReinit,
                 failovers,
                 notBefore,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 drift);
     }
 
-    public PrimaryRecord with(Optional<Handover> next) {
+    public PrimaryRecord with(Optional<ActiveFailover> next) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 phase,
                 since,
-                reign,
+                primaryState,
                 next,
                 blocked,
-                doubtful,
+                pendingReinit,
                 failovers,
                 notBefore,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 drift);
     }
 
-    public PrimaryRecord withDoubtful(Set<NodeId> next) {
+    public PrimaryRecord withPendingReinit(Set<NodeId> next) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 phase,
                 since,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 blocked,
                 next,
                 failovers,
                 notBefore,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 drift);
     }
 
     public PrimaryRecord withFailovers(List<Instant> next) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 phase,
                 since,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 blocked,
-                doubtful,
+                pendingReinit,
                 next,
                 notBefore,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 drift);
     }
 
     public PrimaryRecord withNotBefore(Instant next) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 phase,
                 since,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 blocked,
-                doubtful,
+                pendingReinit,
                 failovers,
                 next,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 drift);
     }
 
-    public PrimaryRecord with(Servicing next) {
+    public PrimaryRecord with(MaintenanceTasks next) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 phase,
                 since,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 blocked,
-                doubtful,
+                pendingReinit,
                 failovers,
                 notBefore,
                 next,
-                openLosses,
+                pendingDataLossChecks,
                 drift);
     }
 
-    /** Those with which something acknowledged may be lost. */
-    public List<OpenLoss> possibleLosses() {
-        return openLosses.stream().filter(loss -> !loss.proven()).toList();
+    /** Returns the pending checks in which acknowledged writes may have been lost. */
+    public List<PendingDataLossCheck> possibleDataLosses() {
+        return pendingDataLossChecks.stream()
+                .filter(loss -> !loss.provenLossless())
+                .toList();
     }
 
-    public PrimaryRecord withOpenLosses(List<OpenLoss> next) {
+    public PrimaryRecord withPendingDataLossChecks(List<PendingDataLossCheck> next) {
         return new PrimaryRecord(
-                number, phase, since, reign, handover, blocked, doubtful, failovers, notBefore, servicing, next, drift);
+                fencingToken,
+                phase,
+                since,
+                primaryState,
+                activeFailover,
+                blocked,
+                pendingReinit,
+                failovers,
+                notBefore,
+                maintenanceTasks,
+                next,
+                drift);
     }
 
     public PrimaryRecord with(DriftStatus next) {
         return new PrimaryRecord(
-                number,
+                fencingToken,
                 phase,
                 since,
-                reign,
-                handover,
+                primaryState,
+                activeFailover,
                 blocked,
-                doubtful,
+                pendingReinit,
                 failovers,
                 notBefore,
-                servicing,
-                openLosses,
+                maintenanceTasks,
+                pendingDataLossChecks,
                 next);
     }
 }

@@ -1,10 +1,10 @@
 package dev.holdfast.model.replication;
 
-/** How far a standby is on the way to becoming the primary, by the orders of the epoch that it has accepted. */
+/** How far the commands of the accepted epoch have prepared a standby for promotion. */
 public enum Promotable {
     NO,
-    /** It goes on receiving, and its commits will wait for whom they have to, once a primary that has ended is replaced. */
+    /** The standby is still streaming, and is configured with the synchronous quorum that it needs after promotion. */
     PREPARED,
-    /** It receives from nobody, durably. */
+    /** The standby streams from no node, and this state is persisted. */
     DETACHED
 }

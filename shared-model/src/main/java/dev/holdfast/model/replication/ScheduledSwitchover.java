@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A switchover that an operator asked for at a time.
+ * A switchover that an operator has scheduled.
  *
  * @param at when it is due
- * @param from the primary that it replaces; it is void once another node is primary
- * @param target who shall become primary; empty for the best standby there is then
+ * @param from the primary to replace; the schedule is void once another node is primary
+ * @param target the requested candidate; empty for the best standby at that time
  * @param by the operator
  * @param reason may be empty
  */

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Which parameters of PostgreSQL a cluster's declaration may set, and how two sets of them are told apart. */
+/** Validates the PostgreSQL parameters that a cluster may declare, and computes digests of parameter sets. */
 public final class ServerParameters {
 
-    /** Set by the agent, which replication and failover rest on, or given to the server when it is started. */
-    public static final Set<String> OWNED = Set.of(
+    /** Parameters that the agent sets for replication and failover, or passes to the server at startup. */
+    public static final Set<String> MANAGED = Set.of(
             "config_file",
             "data_directory",
             "external_pid_file",
@@ -30,47 +30,47 @@ public final class ServerParameters {
 
     private static final String RECOVERY_TARGET = "recovery_target";
 
-    /** Values on which an acknowledged write might be lost, or a standby not be had. */
-    private static final Map<String, Set<String>> ALLOWED = Map.of(
+    /** Other values could lose acknowledged writes or make standbys impossible. */
+    private static final Map<String, Set<String>> ALLOWED_VALUES = Map.of(
             "synchronous_commit", Set.of("on", "remote_apply"),
             "wal_level", Set.of("replica", "logical"),
             "fsync", Set.of("on"),
             "full_page_writes", Set.of("on"));
 
     /**
-     * A standby that has less of one of these than its primary can't apply the log: more goes to standbys first, less to the
-     * primary first.
+     * A standby cannot replay WAL if one of these is lower than on the primary. Increases are therefore applied to
+     * standbys first, and decreases to the primary first.
      */
-    public static final Set<String> CEILINGS = Set.of(
+    public static final Set<String> HOT_STANDBY_LIMITS = Set.of(
             "max_connections",
             "max_locks_per_transaction",
             "max_prepared_transactions",
             "max_wal_senders",
             "max_worker_processes");
 
-    /** Enough to tell a cluster's few sets of parameters apart. */
+    /** Sufficient to distinguish the few parameter sets of one cluster. */
     private static final int DIGEST_BYTES = 8;
 
     private ServerParameters() {}
 
-    /** Why a declaration may not set the parameter to that value; empty when it may. */
-    public static Optional<String> refusal(String name, String value) {
-        if (OWNED.contains(name) || name.startsWith(RECOVERY_TARGET)) {
-            return Optional.of("is set by Holdfast, which replication and failover rest on; leave it out");
+    /** Returns why the parameter must not be declared with this value; empty if it is allowed. */
+    public static Optional<String> rejectionReason(String name, String value) {
+        if (MANAGED.contains(name) || name.startsWith(RECOVERY_TARGET)) {
+            return Optional.of("is set by Holdfast for replication and failover; remove it");
         }
-        Set<String> allowed = ALLOWED.get(name);
+        Set<String> allowed = ALLOWED_VALUES.get(name);
         if (allowed != null && !allowed.contains(value)) {
-            return Optional.of("may be "
-                    + String.join(" or ", allowed.stream().sorted().toList())
-                    + " only: with anything else acknowledged writes could be lost, or standbys not be had");
+            return Optional.of(
+                    "must be " + String.join(" or ", allowed.stream().sorted().toList())
+                            + "; other values could lose acknowledged writes or make standbys impossible");
         }
-        if (CEILINGS.contains(name) && !value.matches("[0-9]{1,6}")) {
-            return Optional.of("must be a whole number");
+        if (HOT_STANDBY_LIMITS.contains(name) && !value.matches("[0-9]{1,6}")) {
+            return Optional.of("must be an integer");
         }
         return Optional.empty();
     }
 
-    /** The same for the same parameters, and in practice for no others. */
+    /** Returns a digest that is equal for equal parameters and, in practice, different for all others. */
     public static String digest(Map<String, String> parameters) {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(parameters)

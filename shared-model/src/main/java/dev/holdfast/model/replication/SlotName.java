@@ -2,13 +2,13 @@ package dev.holdfast.model.replication;
 
 import dev.holdfast.model.topology.NodeId;
 
-/** Names of the replication slots that agents make: each standby's own, on its upstream. */
+/** Names the replication slots that agents create: one for each standby, on its upstream. */
 public final class SlotName {
 
-    /** Tells the agents' slots from the user's. */
+    /** Distinguishes the agents' slots from user-created slots. */
     public static final String PREFIX = "holdfast_";
 
-    /** Such as agents make. */
+    /** Matches the names of slots that agents create. */
     public static final String PATTERN = PREFIX + "[a-z0-9_]{1,54}";
 
     private static final int MAX_LENGTH = 63;
@@ -17,7 +17,10 @@ public final class SlotName {
 
     private SlotName() {}
 
-    /** Hyphens can't stand in a slot's name, and underscores don't in a node's, so no two nodes get the same. */
+    /**
+     * Returns the slot name of a node. Slot names cannot contain hyphens and node IDs cannot contain underscores, so
+     * names are unique.
+     */
     public static String of(NodeId node) {
         String name = PREFIX + node.value().replace('-', '_');
         if (name.length() <= MAX_LENGTH) {

@@ -15,21 +15,22 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How the nodes of any service are fenced and promoted over HTTP: in an active-passive cluster the one active node, in an N+1
- * cluster the spares that are needed. In each URL {@code {node}} stands for the node's id and {@code {address}} for its
- * {@code host:port}. Absent members take the defaults.
+ * The HTTP webhooks that fence and promote the nodes of a generic service: the active node of an active-passive
+ * cluster, or the required spares of an N+1 cluster. In each URL, {@code {node}} expands to the node ID and
+ * {@code {address}} to its {@code host:port}. Omitted fields take their defaults.
  *
- * @param fence 200 or 204 means that the node serves nobody any more, and won't before a later order lets it; only an N+1 cluster
- *     can do without
+ * @param fence 200 or 204 means that the node has stopped serving until a later call allows it again; optional only in
+ *     an N+1 cluster
  * @param promote 200 or 204 means that the node is active
- * @param verify asked of the new active node; default: its health check is enough
- * @param rejoin 200 or 204 means that the node is a standby of the active one, or back in an N+1 cluster; default: nobody is told
- * @param primary the node that is active when the cluster is declared; default: the one of the highest priority
- * @param timeout of one call; default 5 s
- * @param authorization the value of the header {@code Authorization} of each call; a secret
- * @param timing how long each thing may take
- * @param flapping how many automatic failovers need an operator's acknowledgement
- * @param hooks called before and after a failover; default: none
+ * @param verify called for the new active node; default: its health check is sufficient
+ * @param rejoin 200 or 204 means that the node is a standby of the active node, or has rejoined an N+1 cluster;
+ *     default: no call
+ * @param primary the node that is active when the cluster is declared; default: the node with the highest priority
+ * @param timeout the timeout of one call; default 5 s
+ * @param authorization the value of the {@code Authorization} header of each call; a secret
+ * @param timing the failover timeouts
+ * @param flapping the number of automatic failovers after which an operator's acknowledgment is required
+ * @param hooks the hooks that are called before and after a failover; default: none
  */
 public record WebhookSettings(
         Optional<@Size(max = 2048) @Pattern(regexp = URL, message = URL_MESSAGE) String> fence,
@@ -60,7 +61,7 @@ public record WebhookSettings(
 
     static final String URL_MESSAGE = "must be an http or https URL";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public WebhookSettings {
         fence = requireNonNullElse(fence, Optional.empty());
         verify = requireNonNullElse(verify, Optional.empty());
@@ -73,7 +74,10 @@ public record WebhookSettings(
         hooks = requireNonNullElse(hooks, List.of());
     }
 
-    /** How the active node is replaced: the fence hook's word is the proof, and nothing is claimed of what the nodes hold. */
+    /**
+     * Returns the equivalent failover policy. The fence hook's response is the proof of fencing, and data durability is
+     * not guaranteed.
+     */
     public FailoverPolicy failover() {
         return new FailoverPolicy(
                 FailoverPolicy.Durability.FENCE,
@@ -87,21 +91,21 @@ public record WebhookSettings(
                 FailoverPolicy.OnStandbyLoss.WAIT);
     }
 
-    public WebhookSettings with(List<FailoverHook> others) {
+    public WebhookSettings with(List<FailoverHook> newHooks) {
         return new WebhookSettings(
-                fence, promote, verify, rejoin, primary, timeout, authorization, timing, flapping, others);
+                fence, promote, verify, rejoin, primary, timeout, authorization, timing, flapping, newHooks);
     }
 
     public WebhookSettings withAuthorization(Optional<String> value) {
         return new WebhookSettings(fence, promote, verify, rejoin, primary, timeout, value, timing, flapping, hooks);
     }
 
-    /** As it may be shown to anyone. */
-    public WebhookSettings withHiddenSecret() {
-        return withAuthorization(authorization.map(secret -> RestartHook.HIDDEN));
+    /** Returns a copy with secrets masked. */
+    public WebhookSettings withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
     }
 
-    /** Leaves the secret out. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "WebhookSettings[fence=" + fence + ", promote=" + promote + ", verify=" + verify + ", rejoin=" + rejoin

@@ -1,4 +1,4 @@
-/** Who is primary of a replicated cluster, since when, and what may be claimed of its writes. */
+/** The primary of a replicated cluster, its failover state, and the durability guarantee of its writes. */
 @NullMarked
 package dev.holdfast.model.replication;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.model.routing;
 
-/** What a routing control or a master switch is turned to. */
+/** The state of a routing control or master switch. */
 public enum ControlState {
     ON,
     OFF

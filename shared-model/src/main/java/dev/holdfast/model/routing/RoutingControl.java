@@ -7,26 +7,27 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Whether traffic goes to a region, or to a cluster's nodes there, as it was last ordered. What nobody has turned is on.
+ * A switch that enables traffic to a region, or to a cluster's nodes in a region. A control that was never set is on.
  *
- * @param share percent of its usual traffic that a region gets while it is on, from 1; always 100 for a cluster's nodes there
- * @param changedAt by the store's clock
- * @param turnedAt when it was turned on or off last, rather than given another share; the epoch if never
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param share the percentage of normal traffic that a region receives while on, at least 1; always 100 for a cluster
+ *     control
+ * @param changedAt the time of the last change, on the store's clock
+ * @param toggledAt when the control was last switched on or off, ignoring share changes; the Unix epoch if never
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record RoutingControl(
         RoutingControlId id,
         ControlState state,
         Integer share,
         Instant changedAt,
-        Instant turnedAt,
+        Instant toggledAt,
         String changedBy,
         Optional<String> reason,
         Revision version) {
 
-    public static final int WHOLE = 100;
+    public static final int FULL_SHARE = 100;
 
-    /** With all its traffic. */
+    /** Creates a control with the full share of traffic. */
     public RoutingControl(
             RoutingControlId id,
             ControlState state,
@@ -34,17 +35,17 @@ public record RoutingControl(
             String changedBy,
             Optional<String> reason,
             Revision version) {
-        this(id, state, WHOLE, changedAt, changedAt, changedBy, reason, version);
+        this(id, state, FULL_SHARE, changedAt, changedAt, changedBy, reason, version);
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the stored document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RoutingControl {
-        share = requireNonNullElse(share, WHOLE);
-        turnedAt = requireNonNullElse(turnedAt, changedAt);
+        share = requireNonNullElse(share, FULL_SHARE);
+        toggledAt = requireNonNullElse(toggledAt, changedAt);
         reason = requireNonNullElse(reason, Optional.empty());
     }
 
     public RoutingControl withVersion(Revision newVersion) {
-        return new RoutingControl(id, state, share, changedAt, turnedAt, changedBy, reason, newVersion);
+        return new RoutingControl(id, state, share, changedAt, toggledAt, changedBy, reason, newVersion);
     }
 }

@@ -8,7 +8,9 @@ import dev.holdfast.model.topology.RegionId;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Names the routing control of a region, such as {@code eu}, or of a cluster's nodes there, such as {@code eu/shop}. */
+/**
+ * Identifies the routing control of a region, such as {@code eu}, or of a cluster in a region, such as {@code eu/shop}.
+ */
 public record RoutingControlId(@JsonValue String value) implements Comparable<RoutingControlId> {
 
     /** Regular expression of a valid id, for schemas. */
@@ -21,8 +23,8 @@ public record RoutingControlId(@JsonValue String value) implements Comparable<Ro
     @JsonCreator
     public RoutingControlId {
         if (value == null || !COMPILED.matcher(value).matches()) {
-            throw new IllegalArgumentException(
-                    "a routing control is named by its region, such as \"eu\", or by region and cluster, such as \"eu/shop\"");
+            throw new IllegalArgumentException("a routing control id must be a region, such as \"eu\","
+                    + " or a region and cluster, such as \"eu/shop\"");
         }
     }
 
@@ -39,7 +41,7 @@ public record RoutingControlId(@JsonValue String value) implements Comparable<Ro
         return new RegionId(end < 0 ? value : value.substring(0, end));
     }
 
-    /** Empty for the control of a whole region. */
+    /** Returns the cluster; empty for the control of a whole region. */
     public Optional<ClusterId> cluster() {
         int end = value.indexOf(SEPARATOR);
         return end < 0 ? Optional.empty() : Optional.of(new ClusterId(value.substring(end + 1)));

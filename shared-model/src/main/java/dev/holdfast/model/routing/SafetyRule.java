@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What every change of some routing controls has to keep to.
+ * A constraint on changes to a set of routing controls.
  *
- * @param controls that it covers, at least one
- * @param atLeast how many of them stay on, when one is turned off; empty for any number
- * @param masterSwitch they change only while it is on; empty when they always may
- * @param waitPeriod after a change of one of them, until the next may follow; zero for none
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored, and for the built-in one
+ * @param controls the controls that the rule covers; at least one
+ * @param atLeast the minimum number of controls that must remain on when one is turned off; empty for no minimum
+ * @param masterSwitch the controls can change only while this switch is on; empty if there is no switch
+ * @param waitPeriod the minimum time between changes to the controls; zero for none
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored, and for the built-in rule
  */
 public record SafetyRule(
         SafetyRuleId id,
@@ -25,17 +25,17 @@ public record SafetyRule(
         Duration waitPeriod,
         Revision version) {
 
-    /** The rule that is always there and that nobody can override: at least one region stays on. */
+    /** The built-in rule, which cannot be overridden: at least one region must remain on. */
     public static final SafetyRuleId ONE_REGION = new SafetyRuleId("one-region");
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the stored document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public SafetyRule {
         controls = List.copyOf(controls);
         atLeast = requireNonNullElse(atLeast, Optional.empty());
         masterSwitch = requireNonNullElse(masterSwitch, Optional.empty());
     }
 
-    /** {@link #ONE_REGION}, over all regions that there are. */
+    /** Returns the {@link #ONE_REGION} rule for all existing regions. */
     public static SafetyRule oneRegion(List<RegionId> regions) {
         return new SafetyRule(
                 ONE_REGION,
@@ -46,11 +46,15 @@ public record SafetyRule(
                 Revision.NONE);
     }
 
-    /** Whether turning {@code control} is a change that it watches: a region's control also turns all clusters there. */
+    /**
+     * Returns whether the rule applies to a change of {@code control}. A region's control also affects all clusters in
+     * it.
+     */
     public boolean covers(RoutingControlId control) {
         return controls.contains(control)
                 || (control.cluster().isEmpty()
-                        && controls.stream().anyMatch(its -> its.region().equals(control.region())));
+                        && controls.stream()
+                                .anyMatch(covered -> covered.region().equals(control.region())));
     }
 
     public SafetyRule withMasterSwitch(ControlState state) {

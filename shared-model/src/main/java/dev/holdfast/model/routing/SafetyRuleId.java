@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.holdfast.model.topology.DnsLabel;
 
-/** Names a safety rule: a DNS label, so that it can stand in URLs as it is. */
+/** Identifies a safety rule. The value is a DNS label, so it needs no escaping in URLs. */
 public record SafetyRuleId(@JsonValue String value) implements Comparable<SafetyRuleId> {
 
     @JsonCreator

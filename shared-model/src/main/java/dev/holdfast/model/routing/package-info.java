@@ -1,4 +1,4 @@
-/** Which regions get traffic, as operators and automation have ordered it, and the rules that such orders keep to. */
+/** Routing controls, which determine the regions that receive traffic, and the safety rules that constrain them. */
 @NullMarked
 package dev.holdfast.model.routing;
 

@@ -7,7 +7,7 @@ import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterDependencies;
@@ -27,62 +27,66 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The topology and health at one revision: all that routing and checking need.
+ * The topology and health at one revision: all state that routing and health checking need.
  *
- * @param pausedEverywhere no failover begins by itself in any cluster while it is present
- * @param off where routing controls let no traffic go, which each of the clusters knows for itself, or less than usual
+ * @param globalPause present while automatic failover is paused for all clusters
+ * @param off the regions with disabled or reduced traffic; each cluster snapshot also holds its own disabled regions
  */
 public record ClusterState(
         Revision revision,
         List<Region> regions,
-        Map<ClusterId, Members> clusters,
-        Optional<ClusterPrimary.Pause> pausedEverywhere,
-        RegionsOff off) {
+        Map<ClusterId, ClusterSnapshot> clusters,
+        Optional<ClusterPrimary.Pause> globalPause,
+        DisabledRegions off) {
 
     public static final ClusterState EMPTY = new ClusterState(Revision.NONE, List.of(), Map.of());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in a document of an older version.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
     public ClusterState {
         regions = List.copyOf(regions);
-        RegionsOff known = requireNonNullElse(off, RegionsOff.NONE);
+        DisabledRegions known = requireNonNullElse(off, DisabledRegions.NONE);
         off = known;
         clusters = clusters.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
-                        Map.Entry::getKey, cluster -> cluster.getValue().withOff(known.forCluster(cluster.getKey()))));
-        pausedEverywhere = requireNonNullElse(pausedEverywhere, Optional.empty());
+                        Map.Entry::getKey,
+                        cluster -> cluster.getValue().withDisabledRegions(known.forCluster(cluster.getKey()))));
+        globalPause = requireNonNullElse(globalPause, Optional.empty());
     }
 
-    /** Failovers are not paused everywhere, and traffic goes to all regions. */
-    public ClusterState(Revision revision, List<Region> regions, Map<ClusterId, Members> clusters) {
-        this(revision, regions, clusters, Optional.empty(), RegionsOff.NONE);
+    /** Creates a state without a global pause or disabled regions. */
+    public ClusterState(Revision revision, List<Region> regions, Map<ClusterId, ClusterSnapshot> clusters) {
+        this(revision, regions, clusters, Optional.empty(), DisabledRegions.NONE);
     }
 
     /**
-     * The nearest cluster that {@code id} depends on, itself or through others, and that serves nobody now. Empty when there is
-     * none; one that is no longer declared is not missed.
+     * Returns the nearest direct or transitive dependency of {@code id} that is unavailable, if any. Dependencies that
+     * are no longer declared are ignored.
      */
-    public Optional<ClusterId> lostDependencyOf(ClusterId id) {
+    public Optional<ClusterId> unavailableDependencyOf(ClusterId id) {
         return ClusterDependencies.of(id, this::dependsOn).stream()
-                .filter(needed -> cluster(needed).filter(Members::servesNobody).isPresent())
+                .filter(dependency ->
+                        cluster(dependency).filter(ClusterSnapshot::unavailable).isPresent())
                 .findFirst();
     }
 
     private List<ClusterId> dependsOn(ClusterId id) {
         return cluster(id)
-                .map(members -> members.cluster().settings().check().dependsOn())
+                .map(clusterSnapshot ->
+                        clusterSnapshot.cluster().settings().check().dependsOn())
                 .orElse(List.of());
     }
 
-    private Optional<Members> cluster(ClusterId id) {
+    private Optional<ClusterSnapshot> cluster(ClusterId id) {
         return Optional.ofNullable(clusters.get(id));
     }
 
     /**
-     * A cluster with its nodes, ordered by id, and their health; nodes never judged have no entry in {@code health}.
+     * A cluster with its nodes, ordered by ID, and their health. Nodes without a verdict have no entry in
+     * {@code health}. Methods that take a node expect a node of this cluster.
      *
-     * @param off regions in which routing controls let no traffic go to its nodes
+     * @param off the regions in which routing controls have disabled traffic to the cluster's nodes
      */
-    public record Members(
+    public record ClusterSnapshot(
             Cluster cluster,
             List<Node> nodes,
             Map<NodeId, NodeHealth> health,
@@ -91,11 +95,11 @@ public record ClusterState(
             Optional<ClusterTraffic> traffic,
             Set<RegionId> off) {
 
-        /** The share of a healthy node of weight 1: weights are whole numbers, and parts of one are needed. */
-        public static final int WHOLE_SHARE = 100;
+        /** The share of a healthy node with weight 1. Weights are integers, so they are scaled to allow fractions. */
+        public static final int FULL_SHARE = 100;
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in a document of an older version.
-        public Members {
+        @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
+        public ClusterSnapshot {
             nodes = List.copyOf(nodes);
             health = Map.copyOf(health);
             primary = requireNonNullElse(primary, Optional.empty());
@@ -104,53 +108,64 @@ public record ClusterState(
             off = Set.copyOf(requireNonNullElse(off, Set.of()));
         }
 
-        /** None of its spares is needed, and traffic goes to all regions. */
-        public Members(
-                Cluster cluster, List<Node> nodes, Map<NodeId, NodeHealth> health, Optional<ClusterPrimary> primary) {
-            this(cluster, nodes, health, primary, Optional.empty(), Optional.empty(), Set.of());
+        /** Creates a snapshot without active spares or disabled regions. */
+        public ClusterSnapshot(
+                Cluster cluster,
+                List<Node> nodes,
+                Map<NodeId, NodeHealth> health,
+                Optional<ClusterPrimary> requirePrimary) {
+            this(cluster, nodes, health, requirePrimary, Optional.empty(), Optional.empty(), Set.of());
         }
 
-        public Members with(Optional<ClusterSpares> known) {
-            return new Members(cluster, nodes, health, primary, known, traffic, off);
+        public ClusterSnapshot with(Optional<ClusterSpares> known) {
+            return new ClusterSnapshot(cluster, nodes, health, primary, known, traffic, off);
         }
 
-        /** The cluster as if it had only these of its nodes. */
-        public Members withNodes(List<Node> some) {
-            return new Members(cluster, some, health, primary, spares, traffic, off);
+        /** Returns a copy that contains only the given nodes. */
+        public ClusterSnapshot withNodes(List<Node> subset) {
+            return new ClusterSnapshot(cluster, subset, health, primary, spares, traffic, off);
         }
 
-        public Members withTraffic(Optional<ClusterTraffic> ordered) {
-            return new Members(cluster, nodes, health, primary, spares, ordered, off);
+        public ClusterSnapshot withTraffic(Optional<ClusterTraffic> newTraffic) {
+            return new ClusterSnapshot(cluster, nodes, health, primary, spares, newTraffic, off);
         }
 
-        public Members withOff(Set<RegionId> regions) {
-            return regions.equals(off) ? this : new Members(cluster, nodes, health, primary, spares, traffic, regions);
+        public ClusterSnapshot withDisabledRegions(Set<RegionId> regions) {
+            return regions.equals(off)
+                    ? this
+                    : new ClusterSnapshot(cluster, nodes, health, primary, spares, traffic, regions);
         }
 
-        /** @param health of these nodes alone */
-        public static Members of(
-                Cluster cluster, List<Node> nodes, List<NodeHealth> health, Optional<ClusterPrimary> primary) {
-            return new Members(
+        /**
+         * Creates a snapshot from its parts.
+         *
+         * @param health the verdicts on these nodes only
+         */
+        public static ClusterSnapshot of(
+                Cluster cluster, List<Node> nodes, List<NodeHealth> health, Optional<ClusterPrimary> requirePrimary) {
+            return new ClusterSnapshot(
                     cluster,
                     nodes,
                     health.stream().collect(Collectors.toMap(NodeHealth::node, Function.identity())),
-                    primary);
+                    requirePrimary);
         }
 
-        /** The part that the node, one of these, plays; before a primary is known, all of them are standbys. */
+        /**
+         * Returns the role of the node. Until a primary is known, all nodes of an active-passive cluster are standbys.
+         */
         public NodeRole roleOf(NodeId node) {
             return switch (cluster.settings().redundancy()) {
                 case ACTIVE_ACTIVE -> NodeRole.ACTIVE;
                 case ACTIVE_PASSIVE -> primary.map(known -> known.roleOf(node)).orElse(NodeRole.STANDBY);
                 case N_PLUS_ONE ->
-                    nodes.stream().anyMatch(member -> member.id().equals(node) && isSpareAtRest(member))
+                    nodes.stream().anyMatch(member -> member.id().equals(node) && isInactiveSpare(member))
                             ? NodeRole.SPARE
                             : NodeRole.ACTIVE;
             };
         }
 
-        /** Whether {@code node}, one of these, is a spare that isn't needed now. */
-        public boolean isSpareAtRest(Node node) {
+        /** Returns whether the node is a spare that is not activated. */
+        public boolean isInactiveSpare(Node node) {
             return cluster.settings().redundancy() == Redundancy.N_PLUS_ONE
                     && node.failover().spare()
                     && spares.filter(known -> known.isActive(node.id())).isEmpty();
@@ -160,61 +175,65 @@ public record ClusterState(
             return Optional.ofNullable(health.get(node));
         }
 
-        /** Whether a routing control lets no traffic go to {@code node}, one of these. */
-        public boolean isOff(Node node) {
+        /** Returns whether a routing control has disabled the node's region for this cluster. */
+        public boolean isInDisabledRegion(Node node) {
             return off.contains(node.region());
         }
 
-        /** Whether that keeps all clients from it. Writes to PostgreSQL go to the primary, also where it is off. */
-        public boolean isCutOff(Node node) {
+        /**
+         * Returns whether a routing control blocks all traffic to the node. A PostgreSQL primary receives writes even
+         * in a disabled region.
+         */
+        public boolean isBlockedByRoutingControl(Node node) {
             boolean takesWrites = cluster.settings().postgresql().isPresent() && roleOf(node.id()) == NodeRole.PRIMARY;
-            return isOff(node) && !takesWrites;
+            return isInDisabledRegion(node) && !takesWrites;
         }
 
-        /** Whether clients are led to {@code node}, one of these. */
+        /** Returns whether traffic is routed to the node. */
         public boolean takesTraffic(Node node) {
-            return !isCutOff(node) && couldTakeTraffic(node);
+            return !isBlockedByRoutingControl(node) && couldTakeTraffic(node);
         }
 
         /**
-         * Whether clients would be led to {@code node}, one of these, if no routing control were off. It has to be healthy, and have a share or be the
-         * primary, which takes the writes whatever its weight and admin state are. A standby of a webhook cluster never does, and a spare only
-         * while it is active.
+         * Returns whether traffic would be routed to the node if all routing controls were on. The node must be healthy
+         * and either have a share or be the primary, which receives writes regardless of weight and admin state.
+         * Standbys of a webhook cluster and inactive spares never receive traffic.
          */
         public boolean couldTakeTraffic(Node node) {
             Optional<NodeHealth> verdict = healthOf(node.id());
             if (roleOf(node.id()) == NodeRole.PRIMARY) {
                 return verdict.map(NodeHealth::routable).orElse(false);
             }
-            return !cluster.settings().leadsToPrimaryAlone()
-                    && !isSpareAtRest(node)
+            return !cluster.settings().routesToPrimaryOnly()
+                    && !isInactiveSpare(node)
                     && node.takesTraffic(cluster.settings(), verdict);
         }
 
         /**
-         * Whether it is known that nobody can use the cluster now. Its primary is being replaced, was found unhealthy or is cut off;
-         * or, where none is known, each of its nodes was found unhealthy, was taken out of service by an operator, is cut off, or is
-         * a spare at rest.
+         * Returns whether the cluster is known to be unavailable. That is the case if its primary is being replaced, is
+         * unhealthy or is blocked by a routing control. Without a known primary, every node must be unhealthy, out of
+         * service, blocked by a routing control, or an inactive spare.
          */
-        public boolean servesNobody() {
+        public boolean unavailable() {
             return primary.map(this::lacksPrimary)
                     .orElseGet(() -> !nodes.isEmpty() && nodes.stream().noneMatch(this::mayServe));
         }
 
         private boolean lacksPrimary(ClusterPrimary known) {
-            NodeId primary = known.record().reign().primary();
+            NodeId primary = known.record().primaryState().primary();
             return switch (known.record().phase()) {
                 case FENCING, PROMOTING, REPOINTING -> true;
                 case STEADY, SUSPECTED, VERIFYING, RECOVERING, BLOCKED ->
                     wasFoundUnhealthy(primary)
-                            || nodes.stream().anyMatch(node -> node.id().equals(primary) && isCutOff(node));
+                            || nodes.stream()
+                                    .anyMatch(node -> node.id().equals(primary) && isBlockedByRoutingControl(node));
             };
         }
 
         private boolean mayServe(Node node) {
             return node.adminState() == AdminState.ENABLED
-                    && !isCutOff(node)
-                    && !isSpareAtRest(node)
+                    && !isBlockedByRoutingControl(node)
+                    && !isInactiveSpare(node)
                     && !wasFoundUnhealthy(node.id());
         }
 
@@ -225,13 +244,15 @@ public record ClusterState(
                     .isPresent();
         }
 
-        /** How much traffic the node gets relative to its peers: by its weight, and a degraded one a tenth of that. */
+        /**
+         * Returns the node's relative share of traffic: proportional to its weight, and 10% of that if it is degraded.
+         */
         public int share(Node node) {
             boolean degraded = healthOf(node.id()).filter(NodeHealth::degraded).isPresent();
-            return node.weight() * (degraded ? WHOLE_SHARE / 10 : WHOLE_SHARE);
+            return node.weight() * (degraded ? FULL_SHARE / 10 : FULL_SHARE);
         }
 
-        /** Whether {@code node}, one of these, takes traffic and no other one does: without it nobody serves. */
+        /** Returns whether the node is the only one that receives traffic. */
         public boolean isLastInService(Node node) {
             return takesTraffic(node)
                     && nodes.stream().noneMatch(other -> !other.id().equals(node.id()) && takesTraffic(other));

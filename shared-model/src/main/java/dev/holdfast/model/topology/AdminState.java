@@ -1,11 +1,11 @@
 package dev.holdfast.model.topology;
 
-/** What an operator wants of a node. */
+/** The administrative state that an operator has set for a node. */
 public enum AdminState {
-    /** Takes traffic when it is synchronised and healthy. */
+    /** Receives traffic when it is synchronized and healthy. */
     ENABLED,
-    /** Finishes the requests it has and gets no new ones. */
+    /** Completes its in-flight requests and receives no new ones. */
     DRAINING,
-    /** Out of service; it is synchronised anew before it takes traffic again. */
+    /** Out of service. The node is synchronized again before it receives traffic. */
     MAINTENANCE
 }

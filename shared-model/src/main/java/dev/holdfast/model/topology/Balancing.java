@@ -11,18 +11,17 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How a gateway picks a node.
+ * The load balancing settings of a cluster.
  *
  * @param policy default {@code WEIGHTED_ROUND_ROBIN}
- * @param hashKey for {@code CONSISTENT_HASH}: what of a request decides; default: the client's address
- * @param panicThreshold percent of the serving nodes; when fewer than this share can take traffic, it spreads over all
- *     of them; default 50, 0 switches panic off
- * @param preferZone whether gateways that know their zone prefer its nodes, as far as these have their share of the capacity;
- *     default false
- * @param slowStart over which a node that begins to take requests gets more of them, from a tenth to its whole share; default
- *     0 s, all at once
- * @param stickyCookie keeps a user on one node, or in one region; default: none
- * @param regions which of them are asked first; default: all alike
+ * @param hashKey the request attribute that {@code CONSISTENT_HASH} uses; default: the client address
+ * @param panicThreshold if less than this percentage of the serving nodes is available, traffic is balanced across all
+ *     of them; default 50; 0 disables panic mode
+ * @param preferZone whether gateways with a configured zone prefer nodes in it, in proportion to its capacity; default
+ *     false
+ * @param slowStart the time over which a new node ramps up from 10% to its full share; default 0 s (disabled)
+ * @param stickyCookie pins a client to one node or region; default: none
+ * @param regions the preference among regions; default: none
  */
 public record Balancing(
         BalancingPolicy policy,
@@ -35,7 +34,7 @@ public record Balancing(
 
     public static final Balancing DEFAULT = new Balancing(BalancingPolicy.WEIGHTED_ROUND_ROBIN, Optional.empty(), 50);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Balancing {
         policy = requireNonNullElse(policy, BalancingPolicy.WEIGHTED_ROUND_ROBIN);
         hashKey = requireNonNullElse(hashKey, Optional.empty());
@@ -46,12 +45,12 @@ public record Balancing(
         regions = requireNonNullElse(regions, Optional.empty());
     }
 
-    /** Without preference, slow start and cookie. */
+    /** Creates settings without zone preference, slow start or sticky cookie. */
     public Balancing(BalancingPolicy policy, Optional<HashKey> hashKey, Integer panicThreshold) {
         this(policy, hashKey, panicThreshold, false, Duration.ZERO, Optional.empty());
     }
 
-    /** With all regions alike. */
+    /** Creates settings without a region preference. */
     public Balancing(
             BalancingPolicy policy,
             Optional<HashKey> hashKey,
@@ -62,7 +61,7 @@ public record Balancing(
         this(policy, hashKey, panicThreshold, preferZone, slowStart, stickyCookie, Optional.empty());
     }
 
-    /** The same, with this preference among regions. */
+    /** Returns a copy with this region preference. */
     public Balancing with(RegionPreference preference) {
         return new Balancing(
                 policy, hashKey, panicThreshold, preferZone, slowStart, stickyCookie, Optional.of(preference));

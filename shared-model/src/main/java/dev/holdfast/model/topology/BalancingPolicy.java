@@ -1,11 +1,13 @@
 package dev.holdfast.model.topology;
 
-/** The rule by which a gateway picks among the nodes that can take a request. */
+/** The algorithm with which a gateway selects one of the available nodes. */
 public enum BalancingPolicy {
-    /** In turn, each as often as its weight says. */
+    /** Selects nodes in turn, in proportion to their weights. */
     WEIGHTED_ROUND_ROBIN,
-    /** Of two nodes drawn by weight, the one that would be done sooner: by its latency and its outstanding requests. */
+    /**
+     * Draws two nodes by weight and selects the one expected to finish sooner, based on latency and in-flight requests.
+     */
     LEAST_REQUEST,
-    /** The same node for the same {@link HashKey}, unless it has much more to do than the others. */
+    /** Selects the same node for the same {@link HashKey}, unless that node has a much higher load than the others. */
     CONSISTENT_HASH
 }

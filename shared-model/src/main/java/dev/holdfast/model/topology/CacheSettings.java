@@ -7,10 +7,9 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How gateways keep answers, as far as the answers themselves don't say.
+ * The response cache settings, which apply unless a response specifies otherwise.
  *
- * @param staleIfError how long after its time an answer is still given when no node gives a better one; default 1 h, 0
- *     switches it off
+ * @param staleIfError how long an expired response is still served if the nodes fail; default 1 h; 0 disables this
  */
 public record CacheSettings(
         @DurationMin(millis = 0) @DurationMax(hours = 168) Duration staleIfError) {

@@ -8,16 +8,16 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How soon the certificate that a node shows may expire.
+ * Expiry thresholds for a node's certificate.
  *
- * @param degradedBefore a check is degraded when less than this is left; default: never for that reason
- * @param failedBefore it fails when less than this is left; default: never for that reason
+ * @param degradedBefore the check is degraded if less validity than this remains; default: disabled
+ * @param failedBefore the check fails if less validity than this remains; default: disabled
  */
 public record CertificateCheck(
         Optional<@DurationMin(seconds = 1) @DurationMax(days = 3650) Duration> degradedBefore,
         Optional<@DurationMin(seconds = 1) @DurationMax(days = 3650) Duration> failedBefore) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public CertificateCheck {
         degradedBefore = requireNonNullElse(degradedBefore, Optional.empty());
         failedBefore = requireNonNullElse(failedBefore, Optional.empty());

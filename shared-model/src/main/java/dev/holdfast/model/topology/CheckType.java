@@ -1,33 +1,33 @@
 package dev.holdfast.model.topology;
 
-/** What a health check does to a node. */
+/** The protocol of a health check. */
 public enum CheckType {
-    /** Requests a path and looks at the answer. */
+    /** Requests a path and checks the response. */
     HTTP,
-    /** The same over TLS. */
+    /** An HTTP check over TLS. */
     HTTPS,
-    /** Opens a connection, and may say something and look at the answer. */
+    /** Opens a connection, and optionally sends data and checks the response. */
     TCP,
-    /** The same over TLS. */
+    /** A TCP check over TLS. */
     TLS,
-    /** Opens a connection and asks for encryption, which PostgreSQL answers before it knows who asks. */
+    /** Opens a connection and requests encryption, to which PostgreSQL responds before authentication. */
     POSTGRESQL,
-    /** Asks by the health checking protocol of gRPC. */
+    /** Uses the gRPC health checking protocol. */
     GRPC,
-    /** Sends PING to a Redis server, and may look at its role. */
+    /** Sends PING to a Redis server and optionally checks its role. */
     REDIS,
-    /** Asks the node, as a DNS server, for a name over UDP. */
+    /** Sends a DNS query to the node over UDP. */
     DNS,
-    /** Looks whether the node has said of late that it is alive. */
+    /** Checks that the node has recently sent a heartbeat. */
     HEARTBEAT;
 
-    /** Whether it requests a path and looks at the answer. */
+    /** Returns whether this is an HTTP or HTTPS check. */
     public boolean isHttp() {
         return this == HTTP || this == HTTPS;
     }
 
-    /** Whether it may say something of its own and look for text in the answer. */
-    public boolean isPlainTalk() {
+    /** Returns whether the check can send custom data and match text in the response. */
+    public boolean isSendExpect() {
         return this == TCP || this == TLS;
     }
 }

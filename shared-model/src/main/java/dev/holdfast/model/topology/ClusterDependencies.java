@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.function.Function;
 
-/** What the checks of clusters depend on through others. */
+/** Resolves the transitive health check dependencies of clusters. */
 public final class ClusterDependencies {
 
     private ClusterDependencies() {}
 
     /**
-     * All clusters that {@code cluster} depends on, itself or through others, the nearest first. It is not among them, not even
-     * where they depend on it in turn.
+     * Returns all direct and transitive dependencies of {@code cluster}, nearest first. The cluster itself is excluded,
+     * even in a cycle.
      *
-     * @param declared what a cluster depends on itself
+     * @param declared returns the direct dependencies of a cluster
      */
     public static SequencedSet<ClusterId> of(ClusterId cluster, Function<ClusterId, List<ClusterId>> declared) {
         SequencedSet<ClusterId> found = new LinkedHashSet<>();

@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that a cluster declares besides its nodes.
+ * All declared settings of a cluster except its nodes.
  *
  * @param protocol default {@link NodeProtocol#HTTP1}
- * @param limits of the requests under way; default: none
- * @param drainTimeout how long a draining node may take to finish its requests
- * @param synchronisation asked of a node before it takes traffic; without one, answering the checks is enough
- * @param restart called to restart a node during a rolling restart; without one an operator confirms each restart
- * @param postgresql present exactly in a cluster whose nodes are PostgreSQL servers that Holdfast runs
- * @param publish where the primary and the standbys are published besides
- * @param webhook present exactly in an active-passive cluster of another service, and in an N+1 cluster whose service is told which
- *     spares are active
- * @param spares of an N+1 cluster; default {@link SpareSettings#DEFAULT}
- * @param cache present when gateways keep answers
- * @param mirror present when another cluster gets copies of the requests
- * @param tls by what nodes are known that speak HTTPS; default {@link NodeTls#DEFAULT}
+ * @param limits the limits on in-flight requests; default: none
+ * @param drainTimeout how long a draining node may take to complete its requests
+ * @param synchronization polled before a node receives traffic; if absent, passing the health checks is sufficient
+ * @param restart called to restart a node during a rolling restart; if absent, an operator confirms each restart
+ * @param postgresql present if and only if the nodes are PostgreSQL servers managed by Holdfast
+ * @param publish additional targets to which the primary and standbys are published
+ * @param webhook present if and only if this is an active-passive cluster of a generic service, or an N+1 cluster whose
+ *     spares are activated through webhooks
+ * @param spares the settings of an N+1 cluster; default {@link SpareSettings#DEFAULT}
+ * @param cache present if gateways cache responses
+ * @param mirror present if requests are mirrored to another cluster
+ * @param tls how HTTPS nodes are verified; default {@link NodeTls#DEFAULT}
  */
 public record ClusterSettings(
         Redundancy redundancy,
@@ -38,7 +38,7 @@ public record ClusterSettings(
         Ejection ejection,
         Limits limits,
         Duration drainTimeout,
-        Optional<SynchronisationHook> synchronisation,
+        Optional<SynchronizationHook> synchronization,
         Optional<RestartHook> restart,
         Optional<PostgresSettings> postgresql,
         Optional<Publication> publish,
@@ -50,7 +50,7 @@ public record ClusterSettings(
 
     public static final Duration DEFAULT_DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Of an active-active cluster that declares nothing else, not even a route. */
+    /** The settings of an active-active cluster with all defaults and no routes. */
     public static final ClusterSettings DEFAULT = new ClusterSettings(
             Redundancy.ACTIVE_ACTIVE,
             List.of(),
@@ -71,7 +71,7 @@ public record ClusterSettings(
             Optional.empty(),
             Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in a document of an older version.
+    @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
     public ClusterSettings {
         routes = List.copyOf(routes);
         protocol = requireNonNullElse(protocol, NodeProtocol.HTTP1);
@@ -84,12 +84,12 @@ public record ClusterSettings(
         tls = requireNonNullElse(tls, Optional.empty());
     }
 
-    /** The same settings, to be built with others in some members. */
-    public Builder change() {
+    /** Returns a builder that is initialized with these settings. */
+    public Builder toBuilder() {
         return new Builder(this);
     }
 
-    /** How the primary is replaced; empty in a cluster that has none. */
+    /** Returns the failover policy; empty if the cluster has no primary. */
     public Optional<FailoverPolicy> failover() {
         return postgresql
                 .map(PostgresSettings::failover)
@@ -97,12 +97,15 @@ public record ClusterSettings(
                         .map(WebhookSettings::failover));
     }
 
-    /** Whether only the primary takes requests: of another service than PostgreSQL nobody knows if a standby may be read from. */
-    public boolean leadsToPrimaryAlone() {
+    /**
+     * Returns whether only the primary receives requests. For services other than PostgreSQL, it is unknown whether
+     * standbys can serve reads.
+     */
+    public boolean routesToPrimaryOnly() {
         return webhook.isPresent() && redundancy == Redundancy.ACTIVE_PASSIVE;
     }
 
-    /** Called before and after failovers, or before and after spares are activated. */
+    /** Returns the hooks that are called before and after a failover or spare activation. */
     public List<FailoverHook> hooks() {
         return postgresql
                 .map(settings -> settings.failover().hooks())
@@ -110,20 +113,22 @@ public record ClusterSettings(
                 .orElse(List.of());
     }
 
-    /** The settings as they may be shown to anyone. */
-    public ClusterSettings withHiddenSecrets() {
-        return change().check(check.withHiddenSecret())
-                .restart(restart.map(RestartHook::withHiddenSecret))
+    /** Returns a copy with secrets masked. */
+    public ClusterSettings withMaskedSecrets() {
+        return toBuilder()
+                .check(check.withMaskedSecret())
+                .restart(restart.map(RestartHook::withMaskedSecret))
                 .postgresql(postgresql.map(
-                        settings -> settings.with(settings.failover().withHiddenSecrets())))
-                .webhook(webhook.map(settings -> settings.withHiddenSecret()
-                        .with(settings.failover().withHiddenSecrets().hooks())))
+                        settings -> settings.with(settings.failover().withMaskedSecrets())))
+                .webhook(webhook.map(settings -> settings.withMaskedSecret()
+                        .with(settings.failover().withMaskedSecrets().hooks())))
                 .build();
     }
 
-    /** The settings without what only other services need, which holds secrets. */
+    /** Returns a copy without hooks and credentials, which contain secrets that only other services need. */
     public ClusterSettings withoutHooks() {
-        return change().check(check.withAuthorization(Optional.empty()))
+        return toBuilder()
+                .check(check.withAuthorization(Optional.empty()))
                 .restart(Optional.empty())
                 .postgresql(postgresql.map(
                         settings -> settings.with(settings.failover().with(List.of()))))
@@ -132,15 +137,16 @@ public record ClusterSettings(
                 .build();
     }
 
-    /** The settings with other hooks of failovers; of a cluster without a primary, as they are. */
+    /** Returns a copy with these failover hooks. Has no effect on a cluster without a primary. */
     public ClusterSettings withHooks(List<FailoverHook> hooks) {
-        return change().postgresql(postgresql.map(
+        return toBuilder()
+                .postgresql(postgresql.map(
                         settings -> settings.with(settings.failover().with(hooks))))
                 .webhook(webhook.map(settings -> settings.with(hooks)))
                 .build();
     }
 
-    /** Settings in the making; every member has a value from the start. */
+    /** Builds settings. Every field starts with a value. */
     public static final class Builder {
 
         private Redundancy redundancy;
@@ -152,7 +158,7 @@ public record ClusterSettings(
         private Ejection ejection;
         private Limits limits;
         private Duration drainTimeout;
-        private Optional<SynchronisationHook> synchronisation;
+        private Optional<SynchronizationHook> synchronization;
         private Optional<RestartHook> restart;
         private Optional<PostgresSettings> postgresql;
         private Optional<Publication> publish;
@@ -172,7 +178,7 @@ public record ClusterSettings(
             this.ejection = from.ejection;
             this.limits = from.limits;
             this.drainTimeout = from.drainTimeout;
-            this.synchronisation = from.synchronisation;
+            this.synchronization = from.synchronization;
             this.restart = from.restart;
             this.postgresql = from.postgresql;
             this.publish = from.publish;
@@ -194,7 +200,7 @@ public record ClusterSettings(
                     ejection,
                     limits,
                     drainTimeout,
-                    synchronisation,
+                    synchronization,
                     restart,
                     postgresql,
                     publish,
@@ -250,8 +256,8 @@ public record ClusterSettings(
             return this;
         }
 
-        public Builder synchronisation(Optional<SynchronisationHook> value) {
-            this.synchronisation = value;
+        public Builder synchronization(Optional<SynchronizationHook> value) {
+            this.synchronization = value;
             return this;
         }
 

@@ -7,9 +7,9 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 
 /**
- * What a DNS check asks for. An answer without a record of the type is a failure.
+ * The query of a DNS check. The check fails if the response has no record of the type.
  *
- * @param name a whole name, such as {@code shop.example.com}
+ * @param name a fully qualified name, such as {@code shop.example.com}
  * @param recordType default {@code A}
  */
 public record DnsCheck(
@@ -22,7 +22,7 @@ public record DnsCheck(
 
         RecordType recordType) {
 
-    /** The records that nodes can be asked for. */
+    /** The supported record types. */
     public enum RecordType {
         A,
         AAAA,

@@ -2,7 +2,7 @@ package dev.holdfast.model.topology;
 
 import java.util.regex.Pattern;
 
-/** The form of every id: a DNS label as in RFC 1123, lower case. */
+/** The format of all IDs: a lowercase DNS label as defined in RFC 1123. */
 public final class DnsLabel {
 
     /** Regular expression of a valid id, for schemas and messages. */
@@ -12,11 +12,15 @@ public final class DnsLabel {
 
     private DnsLabel() {}
 
-    /** Returns {@code value}, or throws an {@link IllegalArgumentException} that says what {@code what} must look like. */
-    public static String require(String what, String value) {
+    /**
+     * Validates and returns {@code value}.
+     *
+     * @throws IllegalArgumentException if it is not a DNS label; the message includes {@code description}
+     */
+    public static String require(String description, String value) {
         if (value == null || !COMPILED.matcher(value).matches()) {
-            throw new IllegalArgumentException(
-                    "a " + what + " is 1 to 63 lower-case letters, digits and inner hyphens, such as \"shop-1\"");
+            throw new IllegalArgumentException("a valid " + description
+                    + " must have 1 to 63 lower-case letters, digits and inner hyphens, such as \"shop-1\"");
         }
         return value;
     }

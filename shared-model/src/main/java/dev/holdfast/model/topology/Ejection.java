@@ -10,16 +10,16 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * When a gateway stops using a node on what it sees itself, whatever the checks say.
+ * The outlier detection settings, with which a gateway ejects a node independently of health checks.
  *
- * @param consecutiveFailures refused, reset or timed-out tries and 502, 503, 504 answers in a row; default 5, 0
- *     switches ejection off
- * @param failurePercent the share of a node's requests of the last 10 s that failed, of 20 at least, at which it is ejected as
- *     well, if less than half that share fails on the other nodes; default 50, 0 for never
- * @param slowAfter answers whose headers take longer count as failed in {@code failurePercent}; default: none does
- * @param baseEjectionTime of the first ejection; each further one in a row lasts one base time longer; default 10 s
+ * @param consecutiveFailures the threshold for consecutive refused, reset or timed-out attempts and 502, 503 or 504
+ *     responses; default 5; 0 disables ejection
+ * @param failurePercent the failure rate over the last 10 s, with at least 20 requests, at which a node is ejected if
+ *     the other nodes fail at less than half that rate; default 50; 0 disables this
+ * @param slowAfter responses whose headers take longer count as failures for {@code failurePercent}; default: disabled
+ * @param baseEjectionTime the duration of the first ejection; each consecutive ejection adds this time; default 10 s
  * @param maxEjectionTime default 5 min
- * @param maxEjectionPercent the share of a cluster's serving nodes that may be ejected, counted after the ejection;
+ * @param maxEjectionPercent the maximum percentage of serving nodes that are ejected, including the new ejection;
  *     default 50
  */
 public record Ejection(
@@ -32,7 +32,7 @@ public record Ejection(
 
     public static final Ejection DEFAULT = new Ejection(5, Duration.ofSeconds(10), Duration.ofMinutes(5), 50);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Ejection {
         consecutiveFailures = requireNonNullElse(consecutiveFailures, 5);
         failurePercent = requireNonNullElse(failurePercent, 50);
@@ -42,7 +42,7 @@ public record Ejection(
         maxEjectionPercent = requireNonNullElse(maxEjectionPercent, 50);
     }
 
-    /** By the usual share of failures, and however long answers take. */
+    /** Creates settings with the default failure rate and no slow-response threshold. */
     public Ejection(
             Integer consecutiveFailures,
             Duration baseEjectionTime,

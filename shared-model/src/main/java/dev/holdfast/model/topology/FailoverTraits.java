@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNullElse;
 import java.util.Optional;
 
 /**
- * What counts when other nodes fail: which one becomes the primary of an active-passive cluster, and which ones take traffic.
+ * The node attributes that determine which node is promoted, and which nodes receive traffic, when others fail.
  *
- * @param agent where the node's agent answers; required of a PostgreSQL node
- * @param priority the higher, the rather it is promoted, 0 to 1000
- * @param nofailover it is never promoted
- * @param spare it takes traffic only when it is needed; only in an N+1 cluster
- * @param tier nodes of tier 0 take traffic first, those of the next when too few of these can, 0 to 9
+ * @param agent the address of the node's agent; required for a PostgreSQL node
+ * @param priority 0 to 1000; nodes with a higher priority are preferred for promotion
+ * @param nofailover whether the node is excluded from promotion
+ * @param spare whether the node receives traffic only when needed; N+1 clusters only
+ * @param tier 0 to 9; a higher tier receives traffic only if lower tiers have too few available nodes
  */
 public record FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover, Boolean spare, Integer tier) {
 
@@ -19,29 +19,30 @@ public record FailoverTraits(Optional<Endpoint> agent, int priority, boolean nof
 
     public static final int MAX_PRIORITY = 1000;
 
-    /** Nobody can follow where traffic is after more. */
+    /** More tiers would make routing too difficult to understand. */
     public static final int MAX_TIER = 9;
 
     public static final FailoverTraits DEFAULT = new FailoverTraits(Optional.empty(), DEFAULT_PRIORITY, false);
 
     public FailoverTraits {
-        // Absent in a document of an older version.
+        // Absent in JSON written by an older version.
         spare = requireNonNullElse(spare, false);
         tier = requireNonNullElse(tier, 0);
         if (priority < 0 || priority > MAX_PRIORITY) {
-            throw new IllegalArgumentException("a priority is between 0 and " + MAX_PRIORITY + ", not " + priority);
+            throw new IllegalArgumentException(
+                    "a priority must be between 0 and " + MAX_PRIORITY + " (got " + priority + ")");
         }
         if (tier < 0 || tier > MAX_TIER) {
-            throw new IllegalArgumentException("a tier is between 0 and " + MAX_TIER + ", not " + tier);
+            throw new IllegalArgumentException("a tier must be between 0 and " + MAX_TIER + " (got " + tier + ")");
         }
     }
 
-    /** In the first tier. */
+    /** Creates the attributes of a node in tier 0. */
     public FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover, Boolean spare) {
         this(agent, priority, nofailover, spare, 0);
     }
 
-    /** No spare. */
+    /** Creates the attributes of a node in tier 0 that is not a spare. */
     public FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover) {
         this(agent, priority, nofailover, false, 0);
     }

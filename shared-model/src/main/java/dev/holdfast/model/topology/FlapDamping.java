@@ -9,20 +9,20 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * When a node that keeps failing has to prove itself for longer.
+ * Requires a longer recovery period from a node that fails repeatedly.
  *
- * @param limit so often it has turned DOWN within the window; default 3
+ * @param limit the number of transitions to DOWN within the window that triggers damping; default 3
  * @param window default 10 min
- * @param proof for how long it then has to answer every check before it is UP; default 5 min
+ * @param recoveryPeriod how long the node must then pass every check before it is UP; default 5 min
  */
 public record FlapDamping(
         @Min(2) @Max(100) Integer limit,
         @DurationMin(seconds = 1) @DurationMax(hours = 24) Duration window,
-        @DurationMin(seconds = 1) @DurationMax(hours = 24) Duration proof) {
+        @DurationMin(seconds = 1) @DurationMax(hours = 24) Duration recoveryPeriod) {
 
     public FlapDamping {
         limit = requireNonNullElse(limit, 3);
         window = requireNonNullElse(window, Duration.ofMinutes(10));
-        proof = requireNonNullElse(proof, Duration.ofMinutes(5));
+        recoveryPeriod = requireNonNullElse(recoveryPeriod, Duration.ofMinutes(5));
     }
 }

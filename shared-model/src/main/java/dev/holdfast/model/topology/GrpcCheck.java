@@ -6,13 +6,13 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 
 /**
- * What a gRPC check asks.
+ * The settings of a gRPC check.
  *
- * @param service the service whose health is asked for; default: empty, which means the whole server
- * @param tls whether the node speaks TLS; default false
+ * @param service the service to check; default: empty, which means the whole server
+ * @param tls whether the node uses TLS; default false
  */
 public record GrpcCheck(
-        @Size(max = 500) @Pattern(regexp = "[\\x21-\\x7e]*", message = "must be visible ASCII without blanks")
+        @Size(max = 500) @Pattern(regexp = "[\\x21-\\x7e]*", message = "must be visible ASCII without spaces")
         String service,
 
         Boolean tls) {

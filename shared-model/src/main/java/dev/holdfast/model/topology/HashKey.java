@@ -7,21 +7,21 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * What of a request decides which node it goes to. Requests that lack it, and all where neither is declared, go by the address
- * that the client's connection comes from.
+ * The request attribute for consistent hashing. The client's source address is used if a request lacks the attribute or
+ * none is declared.
  *
- * @param header its name
- * @param cookie its name
+ * @param header the name of a header
+ * @param cookie the name of a cookie
  */
 public record HashKey(
-        Optional<@Size(max = 100) @Pattern(regexp = TOKEN, message = IS_NO_NAME) String> header,
-        Optional<@Size(max = 100) @Pattern(regexp = TOKEN, message = IS_NO_NAME) String> cookie) {
+        Optional<@Size(max = 100) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String> header,
+        Optional<@Size(max = 100) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String> cookie) {
 
     static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
 
-    static final String IS_NO_NAME = "must be a name without blanks, such as X-User";
+    static final String TOKEN_MESSAGE = "must be a name without spaces, such as X-User";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public HashKey {
         header = requireNonNullElse(header, Optional.empty());
         cookie = requireNonNullElse(cookie, Optional.empty());

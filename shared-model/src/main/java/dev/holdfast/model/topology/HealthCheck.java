@@ -21,46 +21,47 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How the observers check each node of a cluster. Absent members take the defaults, which are quicker for {@code
- * POSTGRESQL}, where a failover waits for the verdict.
+ * Defines how the observers check each node of a cluster. Omitted fields take their defaults. The defaults are faster
+ * for {@code POSTGRESQL}, because a failover waits for the verdict.
  *
- * @param type default {@code HTTP}; in a PostgreSQL cluster that leaves out the whole check, {@code POSTGRESQL}
- * @param path what HTTP and HTTPS checks request; default {@code /}
+ * @param type default {@code HTTP}, or {@code POSTGRESQL} in a PostgreSQL cluster that omits the whole check
+ * @param path the path that HTTP and HTTPS checks request; default {@code /}
  * @param expectedStatus the statuses that count as success, such as {@code 200-299} (default) or {@code 200,301-302}
- * @param port where to check when not on the node's own port
- * @param tlsVerify whether a check over TLS demands a certificate it trusts; default true
- * @param interval from one check to the next of a node that is well, at least 50 ms; default 1 s
- * @param fastInterval the same as soon as a check fails, until the node is UP, at least 50 ms and at most the interval;
- *     empty: see {@link #intervalInDoubt}
- * @param timeout of one check, at most the fast interval; default 500 ms, for {@code POSTGRESQL} without SQL 200 ms
- * @param rise for how many fast intervals every check has to succeed to turn a DOWN opinion UP; checks come faster still
- *     meanwhile; default 2 (the first success is enough at start)
- * @param fall failures in a row that turn an UP opinion DOWN; default 3
- * @param jitter the share of the interval by which a check may come early, 0 to 0.5; default 0.1. Never late: see {@link
- *     #detection}
- * @param degradedAfter a good answer that takes longer is degraded; default: none is for that reason
- * @param authorization a secret: what HTTP and HTTPS checks send as the header {@code Authorization}, and the password of
- *     {@code REDIS} and {@code POSTGRESQL}
- * @param http more of HTTP and HTTPS checks
- * @param tcp what TCP and TLS checks say and expect
- * @param certificate how soon the certificate of a node that is checked over TLS may expire
- * @param grpc what GRPC checks ask
- * @param redis what REDIS checks expect
- * @param dns what DNS checks ask; they need it
- * @param heartbeat how often a node with HEARTBEAT checks has to say that it is alive
- * @param flapDamping when a node that keeps failing has to prove itself for longer; default: never
- * @param dependsOn other clusters without which the nodes can't do their work: while one of them serves nobody, failed checks
- *     say nothing of the nodes; default: none
- * @param serverName by which checks over TLS ask for the node: in the handshake (SNI), for what its certificate has to be for,
- *     and as the header {@code Host} unless another is declared; default: the node's address, and in the handshake the name
- *     in {@link NodeTls}, if there is one
- * @param postgresql what POSTGRESQL checks ask in SQL; default: nothing, which needs no credentials
- * @param regions what is different for the nodes of these regions; default: nothing
+ * @param port the port to check; default: the node's port
+ * @param tlsVerify whether a check over TLS requires a trusted certificate; default true
+ * @param interval the time between checks of a healthy node, at least 50 ms; default 1 s
+ * @param fastInterval the time between checks from the first failure until the node is UP, between 50 ms and
+ *     {@code interval}; default: see {@link #effectiveFastInterval}
+ * @param timeout the timeout of one check, at most the fast interval; default 500 ms, or 200 ms for {@code POSTGRESQL}
+ *     without SQL
+ * @param rise the number of fast intervals during which all checks must pass to change DOWN to UP; checks run even more
+ *     often during this time; default 2 (at startup, one success is sufficient)
+ * @param fall the number of consecutive failures that change UP to DOWN; default 3
+ * @param jitter the fraction of the interval by which a check may run early, 0 to 0.5; default 0.1. Checks never run
+ *     late: see {@link #maxDetectionTime}
+ * @param degradedAfter a successful check that takes longer is degraded; default: disabled
+ * @param authorization a secret: the {@code Authorization} header of HTTP and HTTPS checks, or the password of
+ *     {@code REDIS} and {@code POSTGRESQL} checks
+ * @param http additional settings for HTTP and HTTPS checks
+ * @param tcp the data that TCP and TLS checks send and expect
+ * @param certificate the certificate expiry thresholds for checks over TLS
+ * @param grpc the settings for GRPC checks
+ * @param redis the settings for REDIS checks
+ * @param dns the query of DNS checks; required for that type
+ * @param heartbeat the settings for HEARTBEAT checks
+ * @param flapDamping a longer recovery period for nodes that fail repeatedly; default: disabled
+ * @param dependsOn clusters that the nodes require; while one is unavailable, failed checks do not count against the
+ *     nodes; default: none
+ * @param serverName the name that checks over TLS use for SNI, certificate verification and, unless overridden, the
+ *     {@code Host} header; default: the node's address, and for SNI the name in {@link NodeTls}, if set
+ * @param postgresql the SQL settings for POSTGRESQL checks; default: no SQL, so no credentials are needed
+ * @param regions overrides for the nodes in specific regions; default: none
  */
 public record HealthCheck(
         CheckType type,
 
-        @Size(max = 2048) @Pattern(regexp = "/[\\x21-\\x7e]*", message = "must start with a slash and hold no blanks")
+        @Size(max = 2048)
+        @Pattern(regexp = "/[\\x21-\\x7e]*", message = "must start with a slash and must not contain spaces")
         String path,
 
         @Size(max = 200)
@@ -86,7 +87,7 @@ public record HealthCheck(
                         String>
                 authorization,
         Optional<@Valid HttpCheck> http,
-        Optional<@Valid TalkCheck> tcp,
+        Optional<@Valid TcpCheck> tcp,
         Optional<@Valid CertificateCheck> certificate,
         Optional<@Valid GrpcCheck> grpc,
         Optional<@Valid RedisCheck> redis,
@@ -111,14 +112,14 @@ public record HealthCheck(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 100)
         Map<RegionId, @NotNull @Valid RegionalCheck> regions) {
 
-    /** PostgreSQL forks a process for each check; one that is well isn't burdened with more than a few a second. */
-    private static final Duration QUICK = Duration.ofMillis(250);
+    /** PostgreSQL forks a process for each check, so a healthy server should receive only a few checks per second. */
+    private static final Duration POSTGRES_FAST_INTERVAL = Duration.ofMillis(250);
 
     public static final HealthCheck DEFAULT = defaultOf(CheckType.HTTP);
 
     public static final HealthCheck POSTGRESQL = defaultOf(CheckType.POSTGRESQL);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public HealthCheck {
         type = requireNonNullElse(type, CheckType.HTTP);
         path = requireNonNullElse(path, "/");
@@ -148,7 +149,7 @@ public record HealthCheck(
         regions = requireNonNullElse(regions, Map.of());
     }
 
-    /** With nothing that only some types have. */
+    /** Creates a check without type-specific settings. */
     public HealthCheck(
             CheckType type,
             String path,
@@ -189,62 +190,64 @@ public record HealthCheck(
                 Map.of());
     }
 
-    @SuppressWarnings("NullAway") // Absent members take their defaults in the constructor.
+    @SuppressWarnings("NullAway") // The constructor replaces null with the default.
     private static HealthCheck defaultOf(CheckType type) {
         return new HealthCheck(
                 type, null, null, Optional.empty(), null, null, Optional.empty(), null, null, null, null);
     }
 
     /**
-     * From one check to the next of a node that isn't known to be well: the declared fast interval, or else the interval; for
-     * {@code POSTGRESQL} 250 ms, where interval and timeout allow it.
+     * Returns the time between checks of a node that is not known to be healthy: the declared fast interval, or else
+     * the interval. For {@code POSTGRESQL} the default is 250 ms, if the interval and timeout allow it.
      */
-    public Duration intervalInDoubt() {
-        Duration shortest = type == CheckType.POSTGRESQL ? Collections.max(List.of(QUICK, timeout)) : interval;
+    public Duration effectiveFastInterval() {
+        Duration shortest =
+                type == CheckType.POSTGRESQL ? Collections.max(List.of(POSTGRES_FAST_INTERVAL, timeout)) : interval;
         return fastInterval.orElseGet(() -> Collections.min(List.of(shortest, interval)));
     }
 
-    /** How long it takes at most from a failure of the node to a DOWN opinion. */
-    public Duration detection() {
-        return interval.plus(intervalInDoubt().multipliedBy(fall - 1L)).plus(timeout);
+    /** Returns the maximum time from a node failure to a DOWN opinion. */
+    public Duration maxDetectionTime() {
+        return interval.plus(effectiveFastInterval().multipliedBy(fall - 1L)).plus(timeout);
     }
 
-    /** Whether the node is spoken to over TLS. */
+    /** Returns whether the check connects over TLS. */
     public boolean usesTls() {
         return type == CheckType.HTTPS
                 || type == CheckType.TLS
                 || (type == CheckType.GRPC && grpc.orElse(GrpcCheck.DEFAULT).tls());
     }
 
-    /** The check as it may be shown to anyone. */
-    public HealthCheck withHiddenSecret() {
-        return withAuthorization(authorization.map(secret -> RestartHook.HIDDEN));
+    /** Returns a copy with secrets masked. */
+    public HealthCheck withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
     }
 
     public HealthCheck withAuthorization(Optional<String> secret) {
-        return with(RegionalCheck.NOTHING, secret, regions);
+        return with(RegionalCheck.NO_OVERRIDES, secret, regions);
     }
 
-    /** The check of the nodes in that region. */
-    public HealthCheck in(RegionId region) {
-        RegionalCheck there = regions.get(region);
-        return there == null ? this : with(there, authorization, Map.of());
+    /** Returns the check with the overrides of the region applied. */
+    public HealthCheck forRegion(RegionId region) {
+        RegionalCheck overrides = regions.get(region);
+        return overrides == null ? this : with(overrides, authorization, Map.of());
     }
 
-    private HealthCheck with(RegionalCheck own, Optional<String> secret, Map<RegionId, RegionalCheck> otherRegions) {
+    private HealthCheck with(
+            RegionalCheck overrides, Optional<String> secret, Map<RegionId, RegionalCheck> otherRegions) {
         return new HealthCheck(
                 type,
                 path,
                 expectedStatus,
-                own.port().or(() -> port),
+                overrides.port().or(() -> port),
                 tlsVerify,
-                own.interval().orElse(interval),
-                own.fastInterval().or(() -> fastInterval),
-                own.timeout().orElse(timeout),
-                own.rise().orElse(rise),
-                own.fall().orElse(fall),
+                overrides.interval().orElse(interval),
+                overrides.fastInterval().or(() -> fastInterval),
+                overrides.timeout().orElse(timeout),
+                overrides.rise().orElse(rise),
+                overrides.fall().orElse(fall),
                 jitter,
-                own.degradedAfter().or(() -> degradedAfter),
+                overrides.degradedAfter().or(() -> degradedAfter),
                 secret,
                 http,
                 tcp,
@@ -260,12 +263,12 @@ public record HealthCheck(
                 otherRegions);
     }
 
-    /** As it is in each region that has something of its own, and as it is in all others. */
-    public Stream<HealthCheck> everywhere() {
-        return Stream.concat(Stream.of(this), regions.keySet().stream().map(this::in));
+    /** Returns the base check and its variant for each region that has overrides. */
+    public Stream<HealthCheck> regionalVariants() {
+        return Stream.concat(Stream.of(this), regions.keySet().stream().map(this::forRegion));
     }
 
-    /** Leaves the secret out. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "HealthCheck[type=%s, path=%s, port=%s, interval=%s, timeout=%s]"

@@ -7,9 +7,9 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How often a node has to say that it is alive.
+ * The settings of a heartbeat check.
  *
- * @param ttl a check fails when no heartbeat has come for so long; default 30 s
+ * @param ttl the check fails if no heartbeat has arrived for this long; default 30 s
  */
 public record HeartbeatCheck(
         @DurationMin(seconds = 1) @DurationMax(hours = 24) Duration ttl) {

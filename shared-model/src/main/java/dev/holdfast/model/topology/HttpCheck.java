@@ -1,7 +1,7 @@
 package dev.holdfast.model.topology;
 
-import static dev.holdfast.model.topology.HashKey.IS_NO_NAME;
 import static dev.holdfast.model.topology.HashKey.TOKEN;
+import static dev.holdfast.model.topology.HashKey.TOKEN_MESSAGE;
 import static java.util.Objects.requireNonNullElse;
 
 import jakarta.validation.constraints.NotNull;
@@ -11,27 +11,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an HTTP or HTTPS check sends besides its path, and what it expects besides its status. Of the body, the first 64 KiB
- * are looked at.
+ * Additional request settings and response assertions for an HTTP or HTTPS check. Only the first 64 KiB of the body are
+ * inspected.
  *
  * @param method default {@code GET}
- * @param headers sent with the request, {@code Host} among them
- * @param expectedHeaders headers that the answer must have, with these values
- * @param expectedText text that its body must contain
- * @param expectedPattern a regular expression in the syntax of RE2 that must match somewhere in its body
- * @param expectedJson values that its body must have, by JSONPath; numbers and booleans are compared as they are written
+ * @param headers request headers, which may include {@code Host}
+ * @param expectedHeaders headers that the response must have, with these values
+ * @param expectedText text that the body must contain
+ * @param expectedPattern an RE2 regular expression that must match somewhere in the body
+ * @param expectedJson values that the body must have, by JSONPath; numbers and booleans are compared as text
  */
 public record HttpCheck(
         Method method,
 
         @Size(max = 20)
         Map<
-                        @Size(max = 100) @Pattern(regexp = TOKEN, message = IS_NO_NAME) String,
-                        @NotNull @Size(max = 4096) @Pattern(regexp = HEADER_VALUE, message = IS_NO_VALUE) String>
+                        @Size(max = 100) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String,
+                        @NotNull @Size(max = 4096) @Pattern(regexp = HEADER_VALUE, message = HEADER_VALUE_MESSAGE)
+                        String>
                 headers,
 
         @Size(max = 20)
-        Map<@Size(max = 100) @Pattern(regexp = TOKEN, message = IS_NO_NAME) String, @NotNull @Size(max = 4096) String>
+        Map<
+                        @Size(max = 100) @Pattern(regexp = TOKEN, message = TOKEN_MESSAGE) String,
+                        @NotNull @Size(max = 4096) String>
                 expectedHeaders,
 
         Optional<@Size(min = 1, max = 4096) String> expectedText,
@@ -40,19 +43,19 @@ public record HttpCheck(
 
     static final String HEADER_VALUE = "[\\x20-\\x7e]*";
 
-    static final String IS_NO_VALUE = "must be visible ASCII";
+    static final String HEADER_VALUE_MESSAGE = "must be visible ASCII";
 
     public static final HttpCheck DEFAULT =
             new HttpCheck(Method.GET, Map.of(), Map.of(), Optional.empty(), Optional.empty(), Map.of());
 
-    /** What a check may request with. */
+    /** The supported request methods. */
     public enum Method {
         GET,
-        /** Has no body to look at. */
+        /** The response has no body to inspect. */
         HEAD
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public HttpCheck {
         method = requireNonNullElse(method, Method.GET);
         headers = requireNonNullElse(headers, Map.of());
@@ -62,7 +65,7 @@ public record HttpCheck(
         expectedJson = requireNonNullElse(expectedJson, Map.of());
     }
 
-    /** Whether anything is expected of the answer's body. */
+    /** Returns whether the check has any assertion on the response body. */
     public boolean readsBody() {
         return expectedText.isPresent() || expectedPattern.isPresent() || !expectedJson.isEmpty();
     }

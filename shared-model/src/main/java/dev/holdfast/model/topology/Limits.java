@@ -10,40 +10,40 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How many requests each gateway has under way at once, response bodies and WebSockets included, and how large they may be. What
- * is above a limit is refused, with 503 where nothing else is said, and no node is blamed for it.
+ * Per-gateway limits on request size and on in-flight requests, including response bodies and WebSockets. Requests
+ * above a limit are rejected, with 503 unless stated otherwise, and do not count as node failures.
  *
- * @param nodeRequests to one node; a node that has as many is passed over; default: no limit
- * @param clusterRequests to the whole cluster; default: no limit
- * @param adaptive whether a limit for the cluster is found as soon as its requests queue up, and lifted when they don't any more;
- *     default false
- * @param bodySize of a request, in bytes; a larger one is refused with 413; default: what each gateway is set to, which is any size
- *     unless it was told otherwise
- * @param nodeSilence how long a node may send nothing in the middle of an answer while more of it would be taken; then the answer
- *     breaks off; default: no limit of its own
- * @param nodeRate requests a second that one node can serve. Nothing is refused for it: evacuations and scaling go by it; default: unknown
+ * @param nodeRequests the limit for one node; a node at its limit is skipped; default: no limit
+ * @param clusterRequests the limit for the whole cluster; default: no limit
+ * @param adaptive whether a cluster limit is applied automatically while requests are queuing; default false
+ * @param bodySize the maximum request body in bytes; larger requests are rejected with 413; default: the gateway's own
+ *     setting, which is unlimited unless configured
+ * @param streamIdleTimeout how long a node may send no data during a response, while the gateway is ready to read, before the
+ *     response is aborted; default: no cluster-specific limit
+ * @param nodeRate the requests per second that one node can serve; not enforced, but used for evacuation and
+ *     autoscaling; default: unknown
  */
 public record Limits(
         Optional<@Min(1) @Max(1_000_000) Integer> nodeRequests,
         Optional<@Min(1) @Max(1_000_000) Integer> clusterRequests,
         Boolean adaptive,
         Optional<@Min(1) Long> bodySize,
-        Optional<@DurationMin(millis = 1) @DurationMax(hours = 24) Duration> nodeSilence,
+        Optional<@DurationMin(millis = 1) @DurationMax(hours = 24) Duration> streamIdleTimeout,
         Optional<@Min(1) @Max(1_000_000) Integer> nodeRate) {
 
     public static final Limits NONE = new Limits(Optional.empty(), Optional.empty(), false);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Limits {
         nodeRequests = requireNonNullElse(nodeRequests, Optional.empty());
         clusterRequests = requireNonNullElse(clusterRequests, Optional.empty());
         adaptive = requireNonNullElse(adaptive, false);
         bodySize = requireNonNullElse(bodySize, Optional.empty());
-        nodeSilence = requireNonNullElse(nodeSilence, Optional.empty());
+        streamIdleTimeout = requireNonNullElse(streamIdleTimeout, Optional.empty());
         nodeRate = requireNonNullElse(nodeRate, Optional.empty());
     }
 
-    /** Of nodes that can serve nobody knows how many requests. */
+    /** Creates limits with an unknown node rate. */
     public Limits(
             Optional<Integer> nodeRequests,
             Optional<Integer> clusterRequests,
@@ -53,13 +53,15 @@ public record Limits(
         this(nodeRequests, clusterRequests, adaptive, bodySize, nodeSilence, Optional.empty());
     }
 
-    /** Of the requests under way only. */
+    /** Creates limits on in-flight requests only. */
     public Limits(Optional<Integer> nodeRequests, Optional<Integer> clusterRequests, Boolean adaptive) {
         this(nodeRequests, clusterRequests, adaptive, Optional.empty(), Optional.empty());
     }
 
-    /** Whether there is, or may be, a limit for the whole cluster, and priorities mean something. */
-    public boolean boundCluster() {
+    /**
+     * Returns whether the cluster has a fixed or adaptive concurrency limit, without which priorities have no effect.
+     */
+    public boolean limitsClusterConcurrency() {
         return adaptive || clusterRequests.isPresent();
     }
 }

@@ -7,10 +7,10 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 
 /**
- * Where copies of a cluster's requests go, whose answers nobody sees.
+ * The request mirroring settings of a cluster. Responses to mirrored requests are discarded.
  *
- * @param cluster another one, such as the next version of this
- * @param percent of the requests that are copied; default 100
+ * @param cluster the target cluster, such as the next version of this one
+ * @param percent the percentage of requests that are mirrored; default 100
  */
 public record MirrorSettings(
         @NotNull ClusterId cluster, @Min(1) @Max(100) Integer percent) {

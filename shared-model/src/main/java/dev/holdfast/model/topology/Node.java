@@ -8,10 +8,10 @@ import java.util.Optional;
 /**
  * One member of a cluster.
  *
- * @param weight its share of traffic relative to its peers, 0 to 1000; 0 takes none
- * @param synchronisedIn the incarnation of the node (see {@link NodeHealth#incarnation()}) in which it was last found
- *     synchronised; empty while it joins
- * @param version the revision that last changed it
+ * @param weight the share of traffic relative to other nodes, 0 to 1000; 0 means no traffic
+ * @param synchronizedIn the incarnation (see {@link NodeHealth#incarnation()}) in which the node was last synchronized;
+ *     empty while it is joining
+ * @param version the revision of the last change
  */
 public record Node(
         NodeId id,
@@ -23,7 +23,7 @@ public record Node(
         FailoverTraits failover,
         Map<String, String> labels,
         AdminState adminState,
-        Optional<Long> synchronisedIn,
+        Optional<Long> synchronizedIn,
         Revision version) {
 
     public static final int DEFAULT_WEIGHT = 1;
@@ -33,24 +33,28 @@ public record Node(
     public Node {
         labels = Map.copyOf(labels);
         if (weight < 0 || weight > MAX_WEIGHT) {
-            throw new IllegalArgumentException("a weight is between 0 and " + MAX_WEIGHT + ", not " + weight);
+            throw new IllegalArgumentException(
+                    "a weight must be between 0 and " + MAX_WEIGHT + " (got " + weight + ")");
         }
     }
 
     /**
-     * Whether the node may take traffic as far as synchronisation goes. With a hook, every return from UNHEALTHY is a
-     * new incarnation that has to be synchronised again; without one, having joined once is enough.
+     * Returns the synchronization phase. With a hook, each recovery from UNHEALTHY is a new incarnation that must be
+     * synchronized again. Without a hook, joining once is sufficient.
      */
     public NodePhase phase(ClusterSettings settings, Optional<NodeHealth> health) {
-        if (synchronisedIn.isEmpty()) {
-            return NodePhase.SYNCHRONISING;
+        if (synchronizedIn.isEmpty()) {
+            return NodePhase.SYNCHRONIZING;
         }
         long incarnation = health.map(NodeHealth::incarnation).orElse(0L);
-        boolean current = settings.synchronisation().isEmpty() || synchronisedIn.get() == incarnation;
-        return current ? NodePhase.SERVING : NodePhase.SYNCHRONISING;
+        boolean current = settings.synchronization().isEmpty() || synchronizedIn.get() == incarnation;
+        return current ? NodePhase.SERVING : NodePhase.SYNCHRONIZING;
     }
 
-    /** Whether routing may send it requests: enabled, synchronised, of some weight, and healthy by the last decision of a quorum. */
+    /**
+     * Returns whether the node may receive requests: it is enabled, synchronized, has a positive weight, and the last
+     * quorum decision was HEALTHY.
+     */
     public boolean takesTraffic(ClusterSettings settings, Optional<NodeHealth> health) {
         return adminState == AdminState.ENABLED
                 && weight > 0
@@ -58,40 +62,42 @@ public record Node(
                 && health.map(NodeHealth::routable).orElse(false);
     }
 
-    /** The node in {@code state}. One that leaves maintenance may have become another meanwhile and has to join anew. */
-    public Node administered(AdminState state) {
+    /**
+     * Returns a copy in {@code state}. A node that leaves maintenance may have changed and must be synchronized again.
+     */
+    public Node transitionTo(AdminState state) {
         Node changed = withAdminState(state);
         return adminState == AdminState.MAINTENANCE && state != AdminState.MAINTENANCE
-                ? changed.withSynchronisedIn(Optional.empty())
+                ? changed.withSynchronizedIn(Optional.empty())
                 : changed;
     }
 
-    /** The label that tells which release of its application a node runs. */
-    public static final String RELEASE = "release";
+    /** The label that holds the number of the release that a node runs. */
+    public static final String RELEASE_LABEL = "release";
 
-    /** The number of the release that it runs; empty when no deployment has made it. */
+    /** Returns the number of the node's release; empty if the node was not created by a deployment. */
     public Optional<Long> release() {
-        return Optional.ofNullable(labels.get(RELEASE))
+        return Optional.ofNullable(labels.get(RELEASE_LABEL))
                 .filter(number -> number.matches("[1-9][0-9]{0,17}"))
                 .map(Long::valueOf);
     }
 
     public Node withAdminState(AdminState newState) {
         return new Node(
-                id, cluster, region, zone, address, weight, failover, labels, newState, synchronisedIn, version);
+                id, cluster, region, zone, address, weight, failover, labels, newState, synchronizedIn, version);
     }
 
     public Node withWeight(int newWeight) {
         return new Node(
-                id, cluster, region, zone, address, newWeight, failover, labels, adminState, synchronisedIn, version);
+                id, cluster, region, zone, address, newWeight, failover, labels, adminState, synchronizedIn, version);
     }
 
-    public Node withSynchronisedIn(Optional<Long> incarnation) {
+    public Node withSynchronizedIn(Optional<Long> incarnation) {
         return new Node(id, cluster, region, zone, address, weight, failover, labels, adminState, incarnation, version);
     }
 
     public Node withVersion(Revision newVersion) {
         return new Node(
-                id, cluster, region, zone, address, weight, failover, labels, adminState, synchronisedIn, newVersion);
+                id, cluster, region, zone, address, weight, failover, labels, adminState, synchronizedIn, newVersion);
     }
 }

@@ -3,7 +3,7 @@ package dev.holdfast.model.topology;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** Names a node: a DNS label, so that it can stand in URLs, metrics and host names as it is. */
+/** Identifies a node. The value is a DNS label, so it needs no escaping in URLs, metrics or host names. */
 public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
 
     @JsonCreator

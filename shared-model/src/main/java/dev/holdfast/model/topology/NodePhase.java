@@ -1,9 +1,9 @@
 package dev.holdfast.model.topology;
 
-/** How far a node has come in joining its cluster. */
+/** The progress of a node in joining its cluster. */
 public enum NodePhase {
-    /** Not yet checked or synchronised; gets no traffic. */
-    SYNCHRONISING,
-    /** Takes traffic when enabled and healthy. */
+    /** Not yet checked or synchronized; receives no traffic. */
+    SYNCHRONIZING,
+    /** Receives traffic when enabled and healthy. */
     SERVING
 }

@@ -1,11 +1,11 @@
 package dev.holdfast.model.topology;
 
-/** What gateways speak to the nodes of a cluster, whatever their users speak. */
+/** The upstream protocol from gateways to the nodes of a cluster, independent of the client's protocol. */
 public enum NodeProtocol {
     /** HTTP/1.1. */
     HTTP1,
     /** HTTP/1.1 over TLS. */
     HTTPS,
-    /** HTTP/2 without TLS, which a node has to know beforehand; gRPC needs it. */
+    /** Cleartext HTTP/2 with prior knowledge; required for gRPC. */
     H2C
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.model.topology;
 
-/** The part that a node plays in its cluster now. Every node of an active-active cluster is {@link #ACTIVE}. */
+/** The current role of a node in its cluster. Every node of an active-active cluster is {@link #ACTIVE}. */
 public enum NodeRole {
     ACTIVE,
     PRIMARY,

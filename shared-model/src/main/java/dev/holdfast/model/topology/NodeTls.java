@@ -7,12 +7,12 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * By what gateways know the nodes of a cluster whose protocol is {@link NodeProtocol#HTTPS}.
+ * Defines how gateways verify the nodes of a cluster whose protocol is {@link NodeProtocol#HTTPS}.
  *
- * @param serverName that is asked for (SNI), and that the nodes' certificates are for, unless they are for the host of the
- *     node's address; default: that host
- * @param verify whether their certificates have to be trusted, and for that name; default true
- * @param ca certificates in PEM form of who is trusted, and nobody else; default: those whom the gateway's Java trusts
+ * @param serverName the SNI name; certificates must match this name or the host of the node's address; default: that
+ *     host
+ * @param verify whether the certificate chain and name are verified; default true
+ * @param ca the only trusted CA certificates, in PEM format; default: the trust store of the gateway's JVM
  */
 public record NodeTls(
         Optional<
@@ -28,7 +28,7 @@ public record NodeTls(
 
     public static final NodeTls DEFAULT = new NodeTls(Optional.empty(), true, Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public NodeTls {
         serverName = requireNonNullElse(serverName, Optional.empty());
         verify = requireNonNullElse(verify, true);

@@ -10,18 +10,18 @@ import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
 /**
- * What a POSTGRESQL check asks in SQL once the server has answered. The session is kept from one check to the next, and can only
- * read.
+ * The SQL part of a POSTGRESQL check, which runs after the server has responded. The session is read-only and is reused
+ * between checks.
  *
- * @param user who logs in, with {@link HealthCheck#authorization} as the password; {@code maximumLag} needs the role {@code
- *     pg_monitor}
+ * @param user the login user, with {@link HealthCheck#authorization} as the password; {@code maximumLag} requires the
+ *     role {@code pg_monitor}
  * @param database default {@code postgres}
- * @param tls whether TLS is demanded, with a certificate that is trusted and for the node's address unless {@link
- *     HealthCheck#tlsVerify} is off; default false: as the server likes
+ * @param tls whether TLS is required; the certificate must be trusted and match the node's address unless
+ *     {@link HealthCheck#tlsVerify} is off; default false, which leaves the choice to the server
  * @param role default {@link Role#ANY}
- * @param maximumLag by how many bytes of the log a standby may be behind; default: any
- * @param query one SELECT that has to succeed; default: none
- * @param expected the first value that the query has to return, as text; default: any
+ * @param maximumLag the maximum lag of a standby, in bytes of WAL; default: no limit
+ * @param query a single SELECT that must succeed; default: none
+ * @param expected the first value that the query must return, as text; default: any
  */
 public record PostgresCheck(
         @NotBlank @Size(max = 63) String user,
@@ -34,21 +34,23 @@ public record PostgresCheck(
         Optional<@Min(0) Long> maximumLag,
 
         Optional<
-                        @Size(max = ConsistencyCheck.LONGEST_SQL)
-                        @Pattern(regexp = ConsistencyCheck.ONE_SELECT, message = ConsistencyCheck.IS_NOT_ONE_SELECT)
+                        @Size(max = ConsistencyCheck.MAX_SQL_LENGTH)
+                        @Pattern(
+                                regexp = ConsistencyCheck.SINGLE_SELECT_PATTERN,
+                                message = ConsistencyCheck.SINGLE_SELECT_MESSAGE)
                         String>
                 query,
 
         Optional<@Size(max = 4096) String> expected) {
 
-    /** What a server has to be. */
+    /** The role that the server must have. */
     public enum Role {
         PRIMARY,
         STANDBY,
         ANY
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public PostgresCheck {
         database = requireNonNullElse(database, "postgres");
         tls = requireNonNullElse(tls, false);

@@ -1,6 +1,6 @@
 package dev.holdfast.model.topology;
 
-/** Whose requests are refused first when a cluster is at its limit: the lowest. */
+/** The priority of a request. When a cluster reaches its limit, the lowest priority is rejected first. */
 public enum Priority {
     LOW(0),
     NORMAL(1),
@@ -12,7 +12,7 @@ public enum Priority {
         this.level = level;
     }
 
-    /** How many priorities lie from this one up to {@code higher}, that included. */
+    /** Returns the number of levels by which this priority is below {@code higher}. */
     public int stepsBelow(Priority higher) {
         return higher.level - level;
     }

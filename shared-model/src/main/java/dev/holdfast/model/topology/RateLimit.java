@@ -14,12 +14,12 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * How often one client may ask through one gateway. What is above that is refused with 429.
+ * The request rate limit for one client on one gateway. Excess requests are rejected with 429.
  *
- * @param requests in each {@code per}
+ * @param requests the number of requests allowed in each {@code per}
  * @param per default 1 s
- * @param burst how many may come at once after a pause; default: as many as {@code requests}
- * @param client what tells clients apart; default: their address
+ * @param burst the number of requests allowed at once after an idle period; default: {@code requests}
+ * @param client how clients are identified; default: by address
  */
 public record RateLimit(
         @NotNull @Min(1) @Max(1_000_000) Integer requests,
@@ -28,24 +28,24 @@ public record RateLimit(
         Optional<@Valid Client> client) {
 
     /**
-     * Requests with the same value come from the same client; those without one go by their address.
+     * Identifies clients by a header value. Requests without the header are identified by address.
      *
-     * @param header its name; of one that clients can't make up, or has been checked before
+     * @param header the name of a header that clients cannot forge, or that has already been verified
      */
     public record Client(
-            @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.IS_NO_NAME)
+            @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.TOKEN_MESSAGE)
             String header) {}
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RateLimit {
         per = requireNonNullElse(per, Duration.ofSeconds(1));
-        // Without requests, which the form demands, there is nothing to take.
+        // The default is null if requests is missing, which validation reports.
         burst = burst == null ? requests : burst;
         client = requireNonNullElse(client, Optional.empty());
     }
 
-    /** After how long an allowance that was used up is whole again. */
-    public Duration refill() {
+    /** Returns the time that an empty bucket needs to refill completely. */
+    public Duration refillTime() {
         return per.multipliedBy(burst).dividedBy(requests);
     }
 }

@@ -5,19 +5,19 @@ import static java.util.Objects.requireNonNullElse;
 import java.util.Optional;
 
 /**
- * What a Redis check expects besides an answer.
+ * The settings of a Redis check.
  *
- * @param role default: any
+ * @param role the required role; default: any
  */
 public record RedisCheck(Optional<Role> role) {
 
-    /** What a Redis server says it is. */
+    /** The role that a Redis server reports. */
     public enum Role {
         MASTER,
         REPLICA
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RedisCheck {
         role = requireNonNullElse(role, Optional.empty());
     }

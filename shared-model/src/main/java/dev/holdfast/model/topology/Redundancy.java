@@ -2,10 +2,10 @@ package dev.holdfast.model.topology;
 
 /** How a cluster survives the loss of a node. */
 public enum Redundancy {
-    /** Every node serves; the rest carry the load of a lost one. */
+    /** All nodes serve, and the remaining nodes absorb the load of a failed one. */
     ACTIVE_ACTIVE,
-    /** One node takes writes, the primary; when it is lost, a standby takes its place. */
+    /** Only the primary accepts writes. If it fails, a standby is promoted. */
     ACTIVE_PASSIVE,
-    /** A spare takes traffic when fewer nodes do than are required, and leaves again after. */
+    /** A spare is activated while fewer nodes are serving than required, and is released afterward. */
     N_PLUS_ONE
 }

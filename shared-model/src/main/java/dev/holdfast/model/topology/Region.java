@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A place that fails as one: a data centre, a cloud region.
+ * A site that can fail as a whole, such as a data center or a cloud region.
  *
- * @param zones the failure domains inside it, at least one
- * @param version the revision that last changed it; {@link Revision#NONE} before it is stored
+ * @param zones the failure domains within the region; at least one
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
 public record Region(
         RegionId id, String displayName, List<ZoneId> zones, Map<String, String> labels, Revision version) {

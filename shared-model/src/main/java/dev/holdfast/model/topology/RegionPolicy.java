@@ -1,15 +1,15 @@
 package dev.holdfast.model.topology;
 
-/** What decides which region's nodes a gateway asks first. */
+/** The policy that determines which region a gateway prefers. */
 public enum RegionPolicy {
-    /** Nothing: the nodes of all regions share the requests by their weights. */
+    /** No preference. Nodes in all regions receive requests according to their weights. */
     WEIGHTED,
-    /** The order that is declared. */
+    /** The declared order of regions. */
     PRIORITY,
-    /** How long it takes each gateway to connect to them. */
+    /** The connect latency from each gateway to the regions. */
     LATENCY,
-    /** The client's address, by a table that is declared. */
+    /** A declared mapping from client addresses to regions. */
     GEOGRAPHIC,
-    /** Where the gateway itself stands. */
-    OWN
+    /** The gateway's own region. */
+    LOCAL
 }

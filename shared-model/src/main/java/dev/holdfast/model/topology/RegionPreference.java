@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which regions' nodes a gateway asks first. Others get what these can't take.
+ * Defines which regions a gateway prefers. Other regions receive the traffic that these cannot handle.
  *
  * @param policy default {@code WEIGHTED}
- * @param order of the regions for {@code PRIORITY}, and for {@code GEOGRAPHIC} and {@code OWN} of those after the first; regions that
- *     are not listed come last, all alike
- * @param clients for {@code GEOGRAPHIC}: the region that is first for clients of a subnet; of several subnets the smallest counts
+ * @param order the order of regions for {@code PRIORITY}, and the fallback order for {@code GEOGRAPHIC} and
+ *     {@code LOCAL}; unlisted regions come last, with equal rank
+ * @param clients for {@code GEOGRAPHIC}: the preferred region of each client subnet; the longest prefix wins
  */
 public record RegionPreference(
         RegionPolicy policy,
@@ -29,13 +29,13 @@ public record RegionPreference(
     }
 
     /**
-     * Which of {@code others} gets what a region no longer takes. Empty when they share it, or distances decide, or the global gateway
-     * that stands before gateways which keep to their own region.
+     * Returns which of {@code others} receives the traffic of an unavailable region. Empty if the traffic is shared, or
+     * if latency or a global gateway in front of region-local gateways decides.
      */
-    public Optional<RegionId> next(Collection<RegionId> others) {
+    public Optional<RegionId> failoverRegion(Collection<RegionId> others) {
         return switch (policy) {
             case PRIORITY, GEOGRAPHIC -> order.stream().filter(others::contains).findFirst();
-            case WEIGHTED, LATENCY, OWN -> Optional.empty();
+            case WEIGHTED, LATENCY, LOCAL -> Optional.empty();
         };
     }
 }

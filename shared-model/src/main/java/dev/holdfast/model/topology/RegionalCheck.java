@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
-/** What the check of a cluster's nodes has of its own in one region. The members are those of {@link HealthCheck}, which count where one is absent. */
+/** Overrides of a cluster's {@link HealthCheck} for one region. Omitted fields are inherited. */
 public record RegionalCheck(
         Optional<@Min(1) @Max(65_535) Integer> port,
         Optional<@DurationMin(millis = 50) @DurationMax(hours = 1) Duration> interval,
@@ -19,7 +19,7 @@ public record RegionalCheck(
         Optional<@Min(1) @Max(100) Integer> fall,
         Optional<@DurationMin(millis = 1) @DurationMax(minutes = 1) Duration> degradedAfter) {
 
-    static final RegionalCheck NOTHING = new RegionalCheck(
+    static final RegionalCheck NO_OVERRIDES = new RegionalCheck(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -28,7 +28,7 @@ public record RegionalCheck(
             Optional.empty(),
             Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RegionalCheck {
         port = requireNonNullElse(port, Optional.empty());
         interval = requireNonNullElse(interval, Optional.empty());

@@ -11,13 +11,14 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * Called with POST and a JSON body {@code {"operation", "cluster", "node", "address"}} to restart one node. 200 and 204
- * mean that the old process has ended; 202 that the restart has begun, and the hook is asked again, with the same {@code
- * Idempotency-Key}, until the old process has ended.
+ * A webhook that restarts one node. It is called with POST and the JSON body
+ * {@code {"operation", "cluster", "node", "address"}}. 200 and 204 mean that the old process has exited. 202 means that
+ * the restart has begun; the call is then repeated with the same {@code Idempotency-Key} until the old process has
+ * exited.
  *
- * @param url http or https, without user, password and query; {@code {node}} in it is replaced by the node's id
- * @param timeout of one call; default 60 s
- * @param authorization the value of the header {@code Authorization}, such as {@code "Bearer …"}; a secret
+ * @param url http or https, without user, password or query; {@code {node}} expands to the node ID
+ * @param timeout the timeout of one call; default 60 s
+ * @param authorization the value of the {@code Authorization} header, such as {@code "Bearer …"}; a secret
  */
 public record RestartHook(
         @NotNull
@@ -35,25 +36,25 @@ public record RestartHook(
                         String>
                 authorization) {
 
-    /** Stands for a secret wherever one would be shown; in a declaration it means the secret that is stored. */
-    public static final String HIDDEN = "***";
+    /** Replaces a secret in all output. In a declaration, it means that the stored secret is retained. */
+    public static final String MASKED = "***";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RestartHook {
         timeout = requireNonNullElse(timeout, Duration.ofSeconds(60));
         authorization = requireNonNullElse(authorization, Optional.empty());
     }
 
-    /** The hook as it may be shown to anyone. */
-    public RestartHook withHiddenSecret() {
-        return withAuthorization(authorization.map(secret -> HIDDEN));
+    /** Returns a copy with secrets masked. */
+    public RestartHook withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> MASKED));
     }
 
     public RestartHook withAuthorization(Optional<String> value) {
         return new RestartHook(url, timeout, value);
     }
 
-    /** Leaves the secret out. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "RestartHook[url=" + url + ", timeout=" + timeout + "]";

@@ -10,15 +10,15 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * When a gateway tries another node. A request that may have reached a node is tried again only when it is idempotent.
+ * The retry policy of a cluster. A request that may have reached a node is retried only if it is idempotent.
  *
- * @param maxAttempts tries in all, each on an untried node; default 3, 1 switches retries off
+ * @param maxAttempts the total number of attempts, each on a different node; default 3; 1 disables retries
  * @param perTryTimeout time after which an idempotent request without response headers is abandoned and sent to another
  *     node, which executes it a second time; default: none
  * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe; default true
- * @param requestTimeout until response headers, over all tries; then 504; default 30 s
- * @param budgetPercent retries allowed, in percent of the requests of the last 10 s; default 20
- * @param budgetMinimumPerSecond retries a second that are allowed however few requests there are; default 3
+ * @param requestTimeout the time until response headers, across all attempts, after which 504 is returned; default 30 s
+ * @param budgetPercent the allowed retries, as a percentage of the requests in the last 10 s; default 20
+ * @param budgetMinimumPerSecond the retries per second that are allowed regardless of request volume; default 3
  */
 public record Retries(
         @Min(1) @Max(10) Integer maxAttempts,

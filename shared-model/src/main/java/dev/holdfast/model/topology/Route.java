@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Requests that belong to a cluster. The longest matching prefix of the most exact host wins.
+ * Matches the requests for a cluster. The most specific host wins, and then the longest path prefix.
  *
- * @param host a host name, {@code *.domain} for every name under a domain, or {@code *} (default) for any host
+ * @param host a host name, {@code *.domain} for all subdomains, or {@code *} (default) for any host
  * @param pathPrefix whole path segments, starting with a slash; default {@code /}
- * @param nodes labels that a node must have to get these requests; default: none, every node does
- * @param priority among the cluster's requests when it is at a limit; default {@code NORMAL}
- * @param rateLimit of each client; default: none
+ * @param nodes labels that a node must have to receive these requests; default: none
+ * @param priority the priority of these requests when the cluster is at its limit; default {@code NORMAL}
+ * @param rateLimit the limit for each client; default: none
  */
 public record Route(
         @Size(max = 253)
@@ -37,7 +37,7 @@ public record Route(
 
     public static final String ANY_HOST = "*";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Route {
         host = requireNonNullElse(host, ANY_HOST);
         pathPrefix = requireNonNullElse(pathPrefix, "/");
@@ -46,7 +46,7 @@ public record Route(
         rateLimit = requireNonNullElse(rateLimit, Optional.empty());
     }
 
-    /** With defaults for all else. */
+    /** Creates a route with defaults for all other fields. */
     public Route(String host, String pathPrefix) {
         this(host, pathPrefix, Map.of(), Priority.NORMAL, Optional.empty());
     }

@@ -10,20 +10,20 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * When the spares of an N+1 cluster take traffic. Absent members take the defaults.
+ * Defines when the spares of an N+1 cluster receive traffic. Omitted fields take their defaults.
  *
- * @param required how many nodes have to take traffic; default: as many as aren't spares
- * @param stabilisation how long a node that came back has to be healthy before a spare is released for it; default 1 min
+ * @param required the number of nodes that must be serving; default: the number of regular nodes
+ * @param stabilization how long a recovered node must be healthy before a spare is released; default 1 min
  */
 public record SpareSettings(
         Optional<@Min(1) @Max(5000) Integer> required,
-        @DurationMin(millis = 0) @DurationMax(hours = 24) Duration stabilisation) {
+        @DurationMin(millis = 0) @DurationMax(hours = 24) Duration stabilization) {
 
     public static final SpareSettings DEFAULT = new SpareSettings(Optional.empty(), Duration.ofMinutes(1));
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public SpareSettings {
         required = requireNonNullElse(required, Optional.empty());
-        stabilisation = requireNonNullElse(stabilisation, Duration.ofMinutes(1));
+        stabilization = requireNonNullElse(stabilization, Duration.ofMinutes(1));
     }
 }

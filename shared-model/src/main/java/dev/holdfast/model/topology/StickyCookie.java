@@ -11,34 +11,33 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 
 /**
- * A cookie of the gateways that names the node or the region a user has been on, so that the next requests go there while it can
- * take any.
+ * A gateway cookie that pins a client to a node or region for as long as that target is available.
  *
- * @param name of the cookie
- * @param keeps default {@code NODE}
- * @param maxAge how long the user keeps it, up to the 400 days that browsers allow; default: until the browser is closed
+ * @param name the name of the cookie
+ * @param scope default {@code NODE}
+ * @param maxAge the cookie lifetime, up to the 400 days that browsers allow; default: until the browser is closed
  */
 public record StickyCookie(
-        @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.IS_NO_NAME)
+        @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.TOKEN_MESSAGE)
         String name,
 
         Optional<@DurationMin(seconds = 1) @DurationMax(days = 400) Duration> maxAge,
 
-        Scope keeps) {
+        Scope scope) {
 
-    /** What users stay on. */
+    /** The target to which clients are pinned. */
     public enum Scope {
         NODE,
         REGION
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in the document reaches the constructor as null.
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public StickyCookie {
         maxAge = requireNonNullElse(maxAge, Optional.empty());
-        keeps = requireNonNullElse(keeps, Scope.NODE);
+        scope = requireNonNullElse(scope, Scope.NODE);
     }
 
-    /** Keeps users on a node. */
+    /** Creates a cookie that pins clients to a node. */
     public StickyCookie(String name, Optional<Duration> maxAge) {
         this(name, maxAge, Scope.NODE);
     }

@@ -1,4 +1,4 @@
-/** Regions, zones, clusters and nodes as users declare them. */
+/** The declared topology: regions, zones, clusters and nodes. */
 @NullMarked
 package dev.holdfast.model.topology;
 

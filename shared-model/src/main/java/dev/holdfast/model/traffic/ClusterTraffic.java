@@ -5,15 +5,16 @@ import dev.holdfast.model.topology.ClusterId;
 import java.util.Optional;
 
 /**
- * What operators have ordered for the requests to a cluster, as stored. A declaration neither shows nor changes it.
+ * The stored fault injection and cache purge state of a cluster. It is not part of the declaration.
  *
- * @param fault of the last drill that was not ended by hand; it may be over
- * @param cachePurged gateways give no answer that was asked for before they knew this revision; {@link Revision#NONE}: all
- * @param version the revision that last changed it
+ * @param fault the last injected fault, unless it was ended manually; it may have expired
+ * @param cachePurged gateways serve no cached response that was requested before they saw this revision;
+ *     {@link Revision#NONE} if the cache was never purged
+ * @param version the revision of the last change
  */
 public record ClusterTraffic(ClusterId cluster, Optional<Fault> fault, Revision cachePurged, Revision version) {
 
-    /** Before anything was ordered. */
+    /** Returns the state of a cluster without any fault or purge. */
     public static ClusterTraffic none(ClusterId cluster) {
         return new ClusterTraffic(cluster, Optional.empty(), Revision.NONE, Revision.NONE);
     }

@@ -5,18 +5,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What gateways do to a share of a cluster's requests, as if its nodes did it.
+ * A fault that gateways inject into a percentage of a cluster's requests, to simulate failing nodes.
  *
- * @param delay before anything else happens
- * @param abort the status that the requests are answered with, and no node gets them; without it they go on
- * @param from when it was ordered, by the store's clock
- * @param until when it ends by itself, by the same clock
- * @param by whom it was ordered
+ * @param delay the delay before any other processing
+ * @param abort the HTTP status that is returned instead of forwarding the request; if empty, the request is forwarded
+ * @param from when the fault was requested, on the store's clock
+ * @param until when the fault expires, on the same clock
+ * @param by who requested the fault
  */
 public record Fault(
         Optional<Duration> delay, Optional<Integer> abort, int percent, Instant from, Instant until, String by) {
 
-    /** How long it lasts, whatever clocks say. */
+    /** Returns the duration of the fault, which is independent of clock skew. */
     public Duration length() {
         return Duration.between(from, until);
     }

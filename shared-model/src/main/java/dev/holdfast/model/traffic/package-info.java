@@ -1,4 +1,4 @@
-/** What operators have done with the requests to a cluster, apart from what it declares. */
+/** Operator actions on a cluster's traffic that are not part of its declaration: fault injection and cache purges. */
 @NullMarked
 package dev.holdfast.model.traffic;
 

@@ -10,7 +10,7 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -45,8 +45,11 @@ class ClusterStateTest {
 
     private static final RegionId EU = new RegionId("eu");
 
-    /** Each letter is a node: h healthy, u unhealthy, ? never judged, m healthy and in maintenance. Capitals stand in us, others in eu. */
-    private static ClusterState.Members orders(String nodes, List<ClusterId> dependsOn) {
+    /**
+     * Each letter is a node: h healthy, u unhealthy, ? no verdict, m healthy and in maintenance. Uppercase nodes are in
+     * region us, the others in eu.
+     */
+    private static ClusterState.ClusterSnapshot orders(String nodes, List<ClusterId> dependsOn) {
         List<Node> members = new ArrayList<>();
         List<NodeHealth> verdicts = new ArrayList<>();
         for (int i = 0; i < nodes.length(); i++) {
@@ -69,44 +72,45 @@ class ClusterStateTest {
                 verdicts.add(new NodeHealth(id, status, Optional.of(status), 0, Instant.EPOCH, "seen", Revision.NONE));
             }
         }
-        String written = JSON.writeValueAsString(Map.of("dependsOn", dependsOn));
-        ClusterSettings settings = ClusterSettings.DEFAULT
-                .change()
-                .check(JSON.readValue(written, HealthCheck.class))
+        String json = JSON.writeValueAsString(Map.of("dependsOn", dependsOn));
+        ClusterSettings settings = ClusterSettings.DEFAULT.toBuilder()
+                .check(JSON.readValue(json, HealthCheck.class))
                 .build();
-        return ClusterState.Members.of(
+        return ClusterState.ClusterSnapshot.of(
                 new Cluster(ORDERS, settings, Revision.NONE), members, verdicts, Optional.empty());
     }
 
-    private static boolean servesNobody(String nodes) {
-        return orders(nodes, List.of()).servesNobody();
+    private static boolean isUnavailable(String nodes) {
+        return orders(nodes, List.of()).unavailable();
     }
 
     @Example
-    void aClusterServesNobodyWhenEachNodeIsKnownToBeOut() {
-        assertThat(servesNobody("uuu")).isTrue();
-        assertThat(servesNobody("um")).isTrue();
-        assertThat(servesNobody("uuh")).isFalse();
-        assertThat(servesNobody("uu?")).isFalse();
-        assertThat(servesNobody("")).isFalse();
+    void clusterIsUnavailableWhenAllNodesAreOutOfService() {
+        assertThat(isUnavailable("uuu")).isTrue();
+        assertThat(isUnavailable("um")).isTrue();
+        assertThat(isUnavailable("uuh")).isFalse();
+        assertThat(isUnavailable("uu?")).isFalse();
+        assertThat(isUnavailable("")).isFalse();
     }
 
     @Example
-    void nodesOfARegionThatIsOffServeNobodyExceptForThePrimaryOfPostgresql() {
-        assertThat(orders("hhUU", List.of()).withOff(Set.of(EU)).servesNobody()).isTrue();
-        assertThat(orders("hhUH", List.of()).withOff(Set.of(EU)).servesNobody()).isFalse();
+    void nodesInDisabledRegionAreUnavailableExceptPostgresPrimary() {
+        assertThat(orders("hhUU", List.of()).withDisabledRegions(Set.of(EU)).unavailable())
+                .isTrue();
+        assertThat(orders("hhUH", List.of()).withDisabledRegions(Set.of(EU)).unavailable())
+                .isFalse();
         assertThat(withPrimary("hH", FailoverPhase.STEADY, Optional.empty())
-                        .withOff(Set.of(EU))
-                        .servesNobody())
+                        .withDisabledRegions(Set.of(EU))
+                        .unavailable())
                 .isTrue();
         assertThat(withPrimary("hH", FailoverPhase.STEADY, Optional.of(PostgresSettings.DEFAULT))
-                        .withOff(Set.of(EU))
-                        .servesNobody())
+                        .withDisabledRegions(Set.of(EU))
+                        .unavailable())
                 .isFalse();
     }
 
     @Example
-    void aClusterWithoutItsPrimaryServesNobodyWhateverItsStandbysDo() {
+    void clusterWithoutPrimaryIsUnavailableRegardlessOfStandbys() {
         assertThat(withPrimary("hhh", FailoverPhase.STEADY)).isFalse();
         assertThat(withPrimary("huu", FailoverPhase.STEADY)).isFalse();
         assertThat(withPrimary("uhh", FailoverPhase.STEADY)).isTrue();
@@ -115,34 +119,32 @@ class ClusterStateTest {
     }
 
     private static boolean withPrimary(String nodes, FailoverPhase phase) {
-        return withPrimary(nodes, phase, Optional.empty()).servesNobody();
+        return withPrimary(nodes, phase, Optional.empty()).unavailable();
     }
 
-    private static ClusterState.Members withPrimary(
+    private static ClusterState.ClusterSnapshot withPrimary(
             String nodes, FailoverPhase phase, Optional<PostgresSettings> postgresql) {
-        ClusterState.Members members = orders(nodes, List.of());
-        PrimaryRecord record = PrimaryRecord.initial(new NodeId("orders-0"), 1, Synchronous.NONE, Instant.EPOCH)
-                .in(phase, Instant.EPOCH, Optional.empty());
-        ClusterSettings settings = members.cluster()
-                .settings()
-                .change()
+        ClusterState.ClusterSnapshot clusterSnapshot = orders(nodes, List.of());
+        PrimaryRecord record = PrimaryRecord.initial(new NodeId("orders-0"), 1, SyncQuorum.NONE, Instant.EPOCH)
+                .transitionTo(phase, Instant.EPOCH, Optional.empty());
+        ClusterSettings settings = clusterSnapshot.cluster().settings().toBuilder()
                 .redundancy(Redundancy.ACTIVE_PASSIVE)
                 .postgresql(postgresql)
                 .build();
-        return new ClusterState.Members(
+        return new ClusterState.ClusterSnapshot(
                 new Cluster(ORDERS, settings, Revision.NONE),
-                members.nodes(),
-                members.health(),
+                clusterSnapshot.nodes(),
+                clusterSnapshot.health(),
                 Optional.of(new ClusterPrimary(ORDERS, record, Optional.empty(), Revision.NONE)));
     }
 
-    /** Each number is an edge between two of eight clusters, from its tens to its ones. */
+    /** Each number encodes a dependency between two of eight clusters, from its first octal digit to its second. */
     @Property(tries = 500)
-    void aLostDependencyIsFoundHoweverFarAwayAndInCirclesToo(
+    void findsUnavailableTransitiveAndCyclicDependencies(
             @ForAll @Size(max = 14) List<@IntRange(max = 63) Integer> edges, @ForAll @IntRange(max = 255) int lost) {
         boolean[][] needs = new boolean[8][8];
         edges.forEach(edge -> needs[edge / 8][edge % 8] = true);
-        Map<ClusterId, ClusterState.Members> clusters = new HashMap<>();
+        Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
         for (int i = 0; i < 8; i++) {
             List<ClusterId> dependsOn = new ArrayList<>();
             for (int j = 0; j < 8; j++) {
@@ -166,13 +168,13 @@ class ClusterStateTest {
             for (int j = 0; j < 8; j++) {
                 lacks |= i != j && needs[i][j] && (lost >> j & 1) == 1;
             }
-            Optional<ClusterId> found = state.lostDependencyOf(id(i));
+            Optional<ClusterId> found = state.unavailableDependencyOf(id(i));
             assertThat(found.isPresent()).isEqualTo(lacks);
             int from = i;
             assertThat(found.stream().map(ClusterId::value).map(name -> Integer.parseInt(name.substring(1))))
                     .allMatch(to -> needs[from][to] && (lost >> to & 1) == 1);
         }
-        assertThat(state.lostDependencyOf(new ClusterId("gone"))).isEmpty();
+        assertThat(state.unavailableDependencyOf(new ClusterId("gone"))).isEmpty();
     }
 
     private static ClusterId id(int number) {

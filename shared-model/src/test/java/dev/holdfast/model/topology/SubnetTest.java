@@ -23,8 +23,8 @@ class SubnetTest {
         "fd00:1:2::9/33, 33,  fd000001000000000000000000000000",
         "::1,            128, 00000000000000000000000000000001"
     })
-    void knowsWhatItsAddressesShare(String written, int length, String prefix) {
-        Subnet subnet = new Subnet(written);
+    void computesPrefixAndLength(String text, int length, String prefix) {
+        Subnet subnet = new Subnet(text);
         assertThat(subnet.length()).isEqualTo(length);
         assertThat(HexFormat.of().formatHex(subnet.prefix())).isEqualTo(prefix);
     }
@@ -33,17 +33,17 @@ class SubnetTest {
     @ValueSource(
             strings = {"", "/8", "10.0.0.0/33", "10.0.0.0/-1", "10.0.0.0/", "10.0.0.0/8/8", "eu.example/8", "fd00::/129"
             })
-    void refusesWhatIsNone(String written) {
-        assertThatThrownBy(() -> new Subnet(written)).hasMessageContaining("10.1.0.0/16");
+    void rejectsInvalidNotation(String text) {
+        assertThatThrownBy(() -> new Subnet(text)).hasMessageContaining("10.1.0.0/16");
     }
 
     @Test
-    void namesTheMembersOfATableInADocument() {
+    void serializesAsJsonMapKey() {
         RegionPreference preference = new RegionPreference(
                 RegionPolicy.GEOGRAPHIC, List.of(), Map.of(new Subnet("10.0.0.0/8"), new RegionId("eu")));
-        String written = HoldfastJson.jsonMapper().writeValueAsString(preference);
-        assertThat(written).contains("{\"10.0.0.0/8\":\"eu\"}");
-        assertThat(HoldfastJson.jsonMapper().readValue(written, RegionPreference.class))
+        String text = HoldfastJson.jsonMapper().writeValueAsString(preference);
+        assertThat(text).contains("{\"10.0.0.0/8\":\"eu\"}");
+        assertThat(HoldfastJson.jsonMapper().readValue(text, RegionPreference.class))
                 .isEqualTo(preference);
     }
 }

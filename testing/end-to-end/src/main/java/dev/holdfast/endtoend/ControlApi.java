@@ -17,59 +17,63 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The control API as a user calls it, through the front door. */
+/** Client for the control API. Calls it as a user does, through the gateway's API proxy. */
 public final class ControlApi {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private static final int REPEATS = 5;
+    private static final int MAX_RETRIES = 5;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final String control;
+    private final String baseUrl;
     private final String token;
 
-    ControlApi(String control, String token) {
-        this.control = control;
+    ControlApi(String baseUrl, String token) {
+        this.baseUrl = baseUrl;
         this.token = token;
     }
 
     public JsonNode get(String path) throws IOException, InterruptedException {
-        return succeeded(send("GET", path, Optional.empty()));
+        return requireSuccess(send("GET", path, Optional.empty()));
     }
 
     public JsonNode post(String path) throws IOException, InterruptedException {
-        return succeeded(send("POST", path, Optional.empty()));
+        return requireSuccess(send("POST", path, Optional.empty()));
     }
 
     JsonNode post(String path, String json) throws IOException, InterruptedException {
-        return succeeded(send("POST", path, Optional.of(json)));
+        return requireSuccess(send("POST", path, Optional.of(json)));
     }
 
     public void put(String path, String json) throws IOException, InterruptedException {
-        succeeded(send("PUT", path, Optional.of(json)));
+        requireSuccess(send("PUT", path, Optional.of(json)));
     }
 
-    /** @param json a merge patch */
+    /**
+     * Sends a PATCH request.
+     *
+     * @param json a JSON merge patch
+     */
     public void patch(String path, String json) throws IOException, InterruptedException {
-        succeeded(send("PATCH", path, Optional.of(json)));
+        requireSuccess(send("PATCH", path, Optional.of(json)));
     }
 
     public void delete(String path) throws IOException, InterruptedException {
-        succeeded(send("DELETE", path, Optional.empty()));
+        requireSuccess(send("DELETE", path, Optional.empty()));
     }
 
     JsonNode node(String id) throws IOException, InterruptedException {
         return get("/api/v1/nodes/" + id);
     }
 
-    /** What the gateway does with the node. */
+    /** Returns the gateway's view of the node. */
     JsonNode gatewayNode(String id) throws IOException, InterruptedException {
         return get("/api/v1/gateway/nodes/" + id);
     }
 
-    /** Whether the gateway may send the node new requests: in its table, and not ejected. */
-    public boolean inRotation(String id) throws IOException, InterruptedException {
+    /** Returns whether the node is in the gateway's routing table and not ejected. */
+    public boolean isInRotation(String id) throws IOException, InterruptedException {
         JsonNode node = gatewayNode(id);
         Optional<Instant> ejectedUntil =
                 Optional.ofNullable(node.path("ejectedUntil").asString(null)).map(Instant::parse);
@@ -77,8 +81,8 @@ public final class ControlApi {
                 && ejectedUntil.filter(Instant.now()::isBefore).isEmpty();
     }
 
-    /** The observers whose opinions count, sorted. */
-    List<String> voting() throws IOException, InterruptedException {
+    /** Returns the sorted IDs of the voting observers. */
+    List<String> votingObservers() throws IOException, InterruptedException {
         List<String> voting = new ArrayList<>();
         for (JsonNode observer : get("/api/v1/observers")) {
             if (observer.path("votes").asBoolean()) {
@@ -89,8 +93,7 @@ public final class ControlApi {
         return voting;
     }
 
-    /** The newest revision. */
-    long revision() throws IOException, InterruptedException {
+    long latestRevision() throws IOException, InterruptedException {
         return get("/api/v1/journal?limit=1")
                 .path("items")
                 .path(0)
@@ -98,7 +101,7 @@ public final class ControlApi {
                 .asLong();
     }
 
-    /** The events about nodes after the revision, oldest first. */
+    /** Returns the events after the revision whose type matches the regular expression, oldest first. */
     List<JsonNode> eventsAfter(long revision, String type) throws IOException, InterruptedException {
         List<JsonNode> found = new ArrayList<>();
         get("/api/v1/journal?limit=1000").path("items").forEach(event -> {
@@ -110,12 +113,12 @@ public final class ControlApi {
         return found;
     }
 
-    /** Repeats what a service couldn't do for now, under the same key, as its answer asks for. */
+    /** Sends the request, and retries a POST with the same idempotency key after a 503 response. */
     private HttpResponse<String> send(String method, String path, Optional<String> json)
             throws IOException, InterruptedException {
         String key = UUID.randomUUID().toString();
         HttpResponse<String> response = send(method, path, json, key);
-        for (int repeat = 0; repeat < REPEATS && method.equals("POST") && response.statusCode() == 503; repeat++) {
+        for (int retry = 0; retry < MAX_RETRIES && method.equals("POST") && response.statusCode() == 503; retry++) {
             TimeUnit.SECONDS.sleep(1);
             response = send(method, path, json, key);
         }
@@ -124,7 +127,7 @@ public final class ControlApi {
 
     private HttpResponse<String> send(String method, String path, Optional<String> json, String key)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(control + path))
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl + path))
                 .timeout(TIMEOUT)
                 .header("Accept", "application/json")
                 .header("Authorization", "Bearer " + token)
@@ -135,9 +138,9 @@ public final class ControlApi {
         return Http.CLIENT.send(request.build(), BodyHandlers.ofString());
     }
 
-    private static JsonNode succeeded(HttpResponse<String> response) throws IOException {
+    private static JsonNode requireSuccess(HttpResponse<String> response) throws IOException {
         if (response.statusCode() / 100 != 2) {
-            throw new IOException(response.request().method() + " " + response.uri() + " was answered with "
+            throw new IOException(response.request().method() + " " + response.uri() + " returned "
                     + response.statusCode() + ": " + response.body());
         }
         return JSON.readTree(response.body().isEmpty() ? "{}" : response.body());

@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 
-/** A PostgreSQL cluster of three, named {@code db}, as an operator has it through the control API. */
+/** Operates the three-node PostgreSQL cluster {@code db} through the control API. */
 public final class DatabaseControl {
 
     static final String CLUSTER = "/api/v1/clusters/db";
 
     /**
-     * In bytes; how far a candidate may be behind in async durability. Above what the writers write while nobody hears of it: as
-     * long as their log is held back, or for a whole lease on a node that is cut off.
+     * Maximum candidate lag in bytes with async durability. It exceeds the unreplicated WAL that the writers produce
+     * while the WAL senders are frozen, or during a whole lease on a partitioned node.
      */
     static final long MAXIMUM_LAG = 16 << 20;
 
@@ -25,29 +25,29 @@ public final class DatabaseControl {
         this.control = control;
     }
 
-    /** What acknowledged writes rely on. */
+    /** Durability mode of the cluster. */
     public enum Durability {
         QUORUM,
         ASYNC
     }
 
-    /** The primary as the API has it. */
+    /** Returns the cluster's primary resource. */
     public JsonNode primary() throws IOException, InterruptedException {
         return control.get(CLUSTER + "/primary");
     }
 
-    /** The node that is primary. */
+    /** Returns the ID of the primary node. */
     public String primaryNode() throws IOException, InterruptedException {
         return primary().path("primary").asString();
     }
 
-    /** Grows whenever the primary may change. */
+    /** Returns the epoch, which increases whenever the primary may change. */
     public long epoch() throws IOException, InterruptedException {
         return primary().path("epoch").asLong();
     }
 
-    /** The report of the newest failover or switchover. */
-    public JsonNode newestReport() throws IOException, InterruptedException {
+    /** Returns the report of the latest failover or switchover. */
+    public JsonNode latestReport() throws IOException, InterruptedException {
         return control.get("/api/v1/failovers?cluster=db&limit=1").path("items").path(0);
     }
 
@@ -55,52 +55,52 @@ public final class DatabaseControl {
         control.post(CLUSTER + "/switchover");
     }
 
-    /** Too many failovers by themselves would hold the next one back, as they should for everybody but a test. */
+    /** Acknowledges earlier automatic failovers. Too many of them would block the next one. */
     public void acknowledgeFailovers() throws IOException, InterruptedException {
         control.post(CLUSTER + "/failover/acknowledge");
     }
 
-    /** Declares the durability, and returns when it is in force and the cluster is whole. */
-    public void declare(Durability durability, Duration limit) throws IOException, InterruptedException {
+    /** Sets the durability, and waits until it is in effect and the cluster is healthy. */
+    public void setDurability(Durability durability, Duration timeout) throws IOException, InterruptedException {
         control.patch(
                 CLUSTER,
                 "{\"postgresql\": {\"failover\": {\"durability\": \"" + durability + "\", \"maximumLagOnFailover\": "
                         + MAXIMUM_LAG + "}}}");
-        await("writes rely on what is declared")
-                .atMost(limit)
+        await("the declared durability is in effect")
+                .atMost(timeout)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     JsonNode primary = primary();
-                    return durability(primary) == durability && isWhole(primary);
+                    return durability(primary) == durability && isHealthy(primary);
                 });
     }
 
-    /** Waits until another node than that one is primary. Doesn't ask often: the services have better to do then. */
-    public void awaitReplaced(String former, Duration limit) {
-        await("another node than " + former + " is primary")
-                .atMost(limit)
+    /** Waits until a different node is the primary. Polls slowly to leave CPU time for the failover. */
+    public void awaitPrimaryReplaced(String formerPrimary, Duration timeout) {
+        await("a node other than " + formerPrimary + " is the primary")
+                .atMost(timeout)
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> !primaryNode().equals(former));
+                .until(() -> !primaryNode().equals(formerPrimary));
     }
 
     /**
-     * Waits until there is a primary, nothing runs, and both others hold every write. In async durability, where nobody has to,
-     * until former primaries follow, and it is known what was lost with them.
+     * Waits until the primary is steady and both standbys are in the synchronous quorum. With async durability, waits
+     * instead until former primaries have rejoined and their data loss has been measured.
      */
-    public void awaitWhole(Duration limit) {
+    public void awaitHealthy(Duration timeout) {
         await("the database has a primary and two standbys")
-                .atMost(limit)
+                .atMost(timeout)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> isWhole(primary()));
+                .until(() -> isHealthy(primary()));
     }
 
-    private static boolean isWhole(JsonNode primary) {
+    private static boolean isHealthy(JsonNode primary) {
         return primary.path("phase").asString().equals("STEADY")
-                && primary.path("openLosses").isEmpty()
+                && primary.path("pendingDataLossChecks").isEmpty()
                 && (durability(primary) == Durability.ASYNC
-                        || primary.path("claimed").path("standbys").size() == STANDBYS);
+                        || primary.path("guaranteed").path("standbys").size() == STANDBYS);
     }
 
     private static Durability durability(JsonNode primary) {

@@ -13,25 +13,25 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A PostgreSQL node, and the signals to hurt its agent and its server with.
+ * Injects faults into a PostgreSQL node by signaling its agent and its server.
  *
- * @param agent the process id of its agent, when that runs
- * @param data its data directory
+ * @param agent supplies the PID of the agent, if it is running
+ * @param data the data directory
  */
 public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
 
-    /** Everything of the node, as a machine that loses its power. */
+    /** Kills all processes of the node, to simulate a power loss. */
     public void crash() throws IOException, InterruptedException {
         signalAll("KILL");
     }
 
-    /** The server's first process alone; the others end with it. */
+    /** Kills only the postmaster. Its child processes then exit. */
     public void killPostmaster() throws IOException, InterruptedException {
         RunningQuickstart.signal("KILL", postmaster().orElseThrow().pid());
     }
 
-    /** The processes that send the log to standbys, alone: the server goes on, and nobody gets what it writes. */
-    public void holdBackLog() throws IOException, InterruptedException {
+    /** Freezes only the WAL senders. The server keeps committing, but the standbys receive no WAL. */
+    public void freezeWalSenders() throws IOException, InterruptedException {
         for (ProcessHandle process : postmaster().orElseThrow().children().toList()) {
             String title = Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
             if (title.contains("walsender")) {
@@ -40,7 +40,7 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
         }
     }
 
-    /** Everything of the node, as a machine that hangs. */
+    /** Freezes all processes of the node, to simulate a hung machine. */
     public void freeze() throws IOException, InterruptedException {
         signalAll("STOP");
     }
@@ -49,16 +49,16 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
         signalAll("CONT");
     }
 
-    /** To the agent, every process of the server, and whatever else works on its data. */
+    /** Signals the agent, all server processes, and any other process that uses the data directory. */
     private void signalAll(String signal) throws IOException, InterruptedException {
-        List<Long> pids = new ArrayList<>(startedForData());
+        List<Long> pids = new ArrayList<>(processesUsingDataDirectory());
         agent.get().ifPresent(pids::add);
         postmaster().stream()
                 .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
                 .forEach(process -> pids.add(process.pid()));
         List<String> command = new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", signal));
         pids.stream().distinct().map(String::valueOf).forEach(command::add);
-        // One call for all. Some may end meanwhile, which kill reports and nobody minds.
+        // One call signals all processes. Errors about processes that have already exited are ignored.
         new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -66,8 +66,8 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
                 .waitFor();
     }
 
-    /** Above all the watchdog of a primary's lease, which outlives the agent. */
-    private List<Long> startedForData() {
+    /** Finds mainly the watchdog of the primary's lease, which outlives the agent. */
+    private List<Long> processesUsingDataDirectory() {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info().arguments().stream()
                         .flatMap(Arrays::stream)
@@ -76,14 +76,14 @@ public record DatabaseNode(Supplier<Optional<Long>> agent, Path data) {
                 .toList();
     }
 
-    /** The process id of the server; empty when none runs. */
-    public Optional<Long> serverProcess() {
+    /** Returns the PID of the postmaster, or empty if it is not running. */
+    public Optional<Long> postmasterPid() {
         return postmaster().filter(ProcessHandle::isAlive).map(ProcessHandle::pid);
     }
 
-    /** Whether a server runs, and not the one of that process id. */
-    public boolean isStartedAnew(long before) {
-        return serverProcess().filter(now -> now != before).isPresent();
+    /** Returns whether the postmaster is running with a different PID. */
+    public boolean hasRestarted(long previousPid) {
+        return postmasterPid().filter(now -> now != previousPid).isPresent();
     }
 
     private Optional<ProcessHandle> postmaster() {

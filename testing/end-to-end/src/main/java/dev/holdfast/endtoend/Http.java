@@ -10,7 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 
-/** Plain requests to nodes and gateways. */
+/** Sends plain HTTP requests to nodes and gateways. */
 public final class Http {
 
     static final HttpClient CLIENT = HttpClient.newBuilder()
@@ -28,7 +28,7 @@ public final class Http {
                 HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).build(), BodyHandlers.ofString());
     }
 
-    /** Fails unless the answer is 200. */
+    /** Sends a POST request, and fails unless the response status is 200. */
     public static void post(String url) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .timeout(TIMEOUT)
@@ -36,8 +36,7 @@ public final class Http {
                 .build();
         HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
         if (response.statusCode() != 200) {
-            throw new IOException(
-                    "POST " + url + " was answered with " + response.statusCode() + ": " + response.body());
+            throw new IOException("POST " + url + " returned " + response.statusCode() + ": " + response.body());
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What the users of a load saw. */
+/** The client-side results of a load run. */
 public record LoadReport(List<Outcome> outcomes) {
 
     LoadReport(Collection<Outcome> outcomes) {
@@ -20,27 +20,24 @@ public record LoadReport(List<Outcome> outcomes) {
         return outcomes.stream().filter(Outcome::isError).toList();
     }
 
-    double errorShare() {
+    double errorRate() {
         return (double) errors().size() / outcomes.size();
     }
 
-    /** How many requests due in that time the node has answered. */
-    long servedBy(String node, Instant from, Instant to) {
+    /** Counts the requests scheduled in the time range that the node served. */
+    long countServedBy(String node, Instant from, Instant to) {
         return outcomes.stream()
                 .filter(outcome -> outcome.servedBy().equals(node))
-                .filter(outcome ->
-                        !outcome.dueAt().isBefore(from) && outcome.dueAt().isBefore(to))
+                .filter(outcome -> !outcome.scheduledAt().isBefore(from)
+                        && outcome.scheduledAt().isBefore(to))
                 .count();
     }
 
-    Map<String, Long> answers() {
+    Map<String, Long> responsesByNode() {
         return outcomes.stream().collect(Collectors.groupingBy(Outcome::servedBy, TreeMap::new, Collectors.counting()));
     }
 
-    /**
-     * The latency that so many percent of the requests didn't exceed. Who got an error, however soon, has waited in vain: that counts as
-     * the longest that anybody waits.
-     */
+    /** Returns a latency percentile. A failed request counts as the client timeout, however quickly it failed. */
     public Duration percentile(double percent) {
         List<Duration> sorted = outcomes.stream()
                 .map(outcome -> outcome.isError() ? OpenLoopLoad.TIMEOUT : outcome.latency())
@@ -51,19 +48,18 @@ public record LoadReport(List<Outcome> outcomes) {
 
     @Override
     public String toString() {
-        String figures =
-                "%d requests, %d errors (%.3f %%), p50 %d ms, p99 %d ms, p99.9 %d ms, longest %d ms, answers %s"
-                        .formatted(
-                                outcomes.size(),
-                                errors().size(),
-                                100 * errorShare(),
-                                percentile(50).toMillis(),
-                                percentile(99).toMillis(),
-                                percentile(99.9).toMillis(),
-                                percentile(100).toMillis(),
-                                answers());
+        String summary = "%d requests, %d errors (%.3f %%), p50 %d ms, p99 %d ms, p99.9 %d ms, max %d ms, responses %s"
+                .formatted(
+                        outcomes.size(),
+                        errors().size(),
+                        100 * errorRate(),
+                        percentile(50).toMillis(),
+                        percentile(99).toMillis(),
+                        percentile(99.9).toMillis(),
+                        percentile(100).toMillis(),
+                        responsesByNode());
         return errors().isEmpty()
-                ? figures
-                : figures + "; first errors: " + errors().stream().limit(5).toList();
+                ? summary
+                : summary + "; first errors: " + errors().stream().limit(5).toList();
     }
 }

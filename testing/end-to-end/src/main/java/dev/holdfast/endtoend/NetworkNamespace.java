@@ -14,17 +14,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * A network of its own on this machine, joined to the rest by one cable: as far as the processes in it can tell, another
- * machine. Needs Linux, root and the program {@code ip}.
+ * A network namespace connected to the host by a single link. To the processes in it, it is a separate machine.
+ * Requires Linux, root and {@code ip}.
  */
 public final class NetworkNamespace implements AutoCloseable {
 
-    /** Nobody's: frames to it get lost on the way, without any answer, as behind a switch that has died. */
-    private static final String NOWHERE = "02:00:00:00:00:01";
+    /** An unused MAC address. Frames sent to it are dropped silently, as they are behind a failed switch. */
+    private static final String BLACKHOLE_MAC = "02:00:00:00:00:01";
 
     private static final String INNER_DEVICE = "eth0";
 
-    /** What a process leaves that is ended by a signal, the machine would keep. */
+    /** Closed by a shutdown hook. Otherwise, namespaces would remain on the host when a signal terminates the JVM. */
     private static final Set<NetworkNamespace> OPEN = ConcurrentHashMap.newKeySet();
 
     static {
@@ -35,53 +35,57 @@ public final class NetworkNamespace implements AutoCloseable {
     private final String outerDevice;
     private final String outerAddress;
     private final String innerAddress;
-    private Optional<SlowCable> slowCable = Optional.empty();
+    private Optional<DelayedLink> delayedLink = Optional.empty();
 
     private NetworkNamespace(int number) {
         long process = ProcessHandle.current().pid();
         this.name = "holdfast-" + process + "-" + number;
         this.outerDevice = "hf" + process + "-" + number; // At most 15 characters.
-        // One of the networks for private use, by process, so that tests don't meet.
+        // The private subnet depends on the PID, so that concurrent test runs do not collide.
         String network = "10." + (128 + process % 128) + "." + number;
         this.outerAddress = network + ".1";
         this.innerAddress = network + ".2";
     }
 
-    /** Why there can't be one on this machine; empty when there can. */
-    public static Optional<String> obstacle() {
+    /** Returns why namespaces cannot be created on this machine, or empty if they can. */
+    public static Optional<String> unavailableReason() {
         try {
             create(255).close();
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("no network can be cut here (" + e.getMessage()
-                    + "): needs root on Linux, and apt-get install iproute2");
+            return Optional.of("cannot create a network namespace (" + e.getMessage()
+                    + "); run as root on Linux, after apt-get install iproute2");
         }
     }
 
-    /** @param number tells it from the others of this process; 1 to 254 */
+    /**
+     * Creates a namespace.
+     *
+     * @param number unique within this process, from 1 to 254
+     */
     public static NetworkNamespace create(int number) throws IOException {
         return create(number, NetworkNamespace::connect);
     }
 
     /**
-     * One that can be {@link #moveAway moved away}.
+     * Creates a namespace that supports {@link #setLatency}.
      *
-     * @param folder for what the programs of its cable write
+     * @param directory directory for the files of the link's helper programs
      */
-    static NetworkNamespace movable(int number, Path folder) throws IOException {
-        return create(number, namespace -> namespace.connect(folder));
+    static NetworkNamespace createWithDelayedLink(int number, Path directory) throws IOException {
+        return create(number, namespace -> namespace.connect(directory));
     }
 
-    private interface Connecting {
+    private interface LinkSetup {
         void connect(NetworkNamespace namespace) throws IOException;
     }
 
-    private static NetworkNamespace create(int number, Connecting connecting) throws IOException {
+    private static NetworkNamespace create(int number, LinkSetup linkSetup) throws IOException {
         NetworkNamespace namespace = new NetworkNamespace(number);
         ip("netns", "add", namespace.name);
         OPEN.add(namespace);
         try {
-            connecting.connect(namespace);
+            linkSetup.connect(namespace);
             namespace.configure();
         } catch (IOException e) {
             namespace.close();
@@ -94,9 +98,9 @@ public final class NetworkNamespace implements AutoCloseable {
         ip("link", "add", outerDevice, "type", "veth", "peer", "name", INNER_DEVICE, "netns", name);
     }
 
-    private void connect(Path folder) throws IOException {
+    private void connect(Path directory) throws IOException {
         String device = outerDevice + "i";
-        slowCable = Optional.of(SlowCable.between(device, outerDevice, folder));
+        delayedLink = Optional.of(DelayedLink.between(device, outerDevice, directory));
         ip("link", "set", device, "netns", name, "name", INNER_DEVICE);
     }
 
@@ -107,35 +111,36 @@ public final class NetworkNamespace implements AutoCloseable {
         ip("-n", name, "link", "set", "lo", "up");
         ip("-n", name, "link", "set", INNER_DEVICE, "up");
         ip("-n", name, "route", "add", "default", "via", outerAddress);
-        // From here on to the other networks of this machine; what comes over other cables is still not passed on.
+        // Forward packets from this namespace to the host's other networks. Other interfaces still do not forward.
         Files.writeString(Path.of("/proc/sys/net/ipv4/conf", outerDevice, "forwarding"), "1");
     }
 
-    /** From now on it takes that long to everything inside and back. */
-    void moveAway(SlowCable.Latency latency) throws IOException {
-        slowCable
-                .orElseThrow(() -> new IllegalStateException("it was not made to be moved"))
-                .slow(latency);
+    /** Sets the round-trip time between the host and the namespace. */
+    void setLatency(DelayedLink.Latency latency) throws IOException {
+        delayedLink
+                .orElseThrow(
+                        () -> new IllegalStateException("namespace " + name + " was created without a delayed link"))
+                .setLatency(latency);
     }
 
-    /** This machine's address, as seen from inside. */
+    /** Returns the host's address as seen from the namespace. */
     public String outerAddress() {
         return outerAddress;
     }
 
-    /** The address of processes inside, as seen from this machine. */
+    /** Returns the namespace's address as seen from the host. */
     public String innerAddress() {
         return innerAddress;
     }
 
-    /** What to put before a command that is to run inside. */
-    public List<String> runner() {
+    /** Returns the prefix that runs a command in the namespace. */
+    public List<String> commandPrefix() {
         return List.of("ip", "netns", "exec", name);
     }
 
-    /** From now on everything that either side sends gets lost. */
-    public void cut() throws IOException {
-        ip("neighbour", "replace", innerAddress, "lladdr", NOWHERE, "dev", outerDevice, "nud", "permanent");
+    /** Starts dropping all packets in both directions. */
+    public void partition() throws IOException {
+        ip("neighbour", "replace", innerAddress, "lladdr", BLACKHOLE_MAC, "dev", outerDevice, "nud", "permanent");
         ip(
                 "-n",
                 name,
@@ -143,33 +148,33 @@ public final class NetworkNamespace implements AutoCloseable {
                 "replace",
                 outerAddress,
                 "lladdr",
-                NOWHERE,
+                BLACKHOLE_MAC,
                 "dev",
                 INNER_DEVICE,
                 "nud",
                 "permanent");
     }
 
-    /** Undoes the cut. */
-    public void join() throws IOException {
+    /** Ends the partition. */
+    public void heal() throws IOException {
         ip("neighbour", "delete", innerAddress, "dev", outerDevice);
         ip("-n", name, "neighbour", "delete", outerAddress, "dev", INNER_DEVICE);
     }
 
     /**
-     * Does the work on a thread that is inside, and waits for it. A connection stays in the network in which it was opened,
-     * whoever uses it.
+     * Runs the task on a thread in the namespace and waits for it. A connection stays in the namespace in which it was
+     * opened, whichever thread uses it.
      */
-    <T> T inside(Callable<T> work) throws IOException, InterruptedException {
+    <T> T callInside(Callable<T> work) throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(() -> {
-            NetworkEntry.enter(Path.of("/run/netns", name));
+            NamespaceSwitcher.enter(Path.of("/run/netns", name));
             return work.call();
         });
         Thread.ofPlatform().name("inside-" + name).start(task);
         try {
             return task.get();
         } catch (ExecutionException e) {
-            throw new IOException("inside " + name + ": " + e.getCause(), e);
+            throw new IOException("task failed in namespace " + name + ": " + e.getCause(), e);
         }
     }
 
@@ -177,7 +182,7 @@ public final class NetworkNamespace implements AutoCloseable {
         try {
             close();
         } catch (IOException e) {
-            System.err.println("the network " + name + " is left: " + e.getMessage());
+            System.err.println("could not delete network namespace " + name + ": " + e.getMessage());
         }
     }
 
@@ -186,10 +191,10 @@ public final class NetworkNamespace implements AutoCloseable {
         if (!OPEN.remove(this)) {
             return;
         }
-        slowCable.ifPresent(SlowCable::close);
+        delayedLink.ifPresent(DelayedLink::close);
         try {
             if (Files.exists(Path.of("/sys/class/net", outerDevice))) {
-                ip("link", "delete", outerDevice); // Would live on as long as a socket inside.
+                ip("link", "delete", outerDevice); // An open socket in the namespace would keep it alive.
             }
         } finally {
             ip("netns", "delete", name);

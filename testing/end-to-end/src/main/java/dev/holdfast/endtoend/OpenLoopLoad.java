@@ -13,29 +13,29 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Users who don't wait for one another: requests go out at a fixed rate however slow the answers are, and a latency counts
- * from the moment at which the request was due, so that a stall shows in every request that it held up.
+ * Sends requests at a fixed rate, however slow the responses are. Latency is measured from the scheduled send time, so
+ * a stall shows in every request that it delayed.
  */
 public final class OpenLoopLoad implements AutoCloseable {
 
     static final int RATE = 300;
 
-    /** A client that waited this long has given up. */
+    /** Client timeout for each request. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** A load that this machine was too busy to send proves nothing. */
-    private static final double SHARE_THAT_COUNTS = 0.98;
+    /** A run is invalid if the machine was too busy to send this fraction of the requests. */
+    private static final double MIN_SENT_FRACTION = 0.98;
 
-    private final long gapNanos;
+    private final long intervalNanos;
     private final HttpRequest request;
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
     private final AtomicLong sent = new AtomicLong();
-    private final long begun = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final Thread pacer;
-    private volatile boolean ended;
+    private volatile boolean stopped;
 
     private OpenLoopLoad(URI target, int rate) {
-        this.gapNanos = TimeUnit.SECONDS.toNanos(1) / rate;
+        this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / rate;
         this.request = HttpRequest.newBuilder(target).GET().build();
         this.pacer = Thread.ofPlatform().name("load").unstarted(this::pace);
     }
@@ -45,7 +45,7 @@ public final class OpenLoopLoad implements AutoCloseable {
         return start(quickstart.gateway());
     }
 
-    /** The same for a gateway at that URL. */
+    /** Starts sending requests at the default rate to the gateway at that URL. */
     public static OpenLoopLoad start(String gateway) {
         return start(gateway, RATE);
     }
@@ -57,39 +57,39 @@ public final class OpenLoopLoad implements AutoCloseable {
         return load;
     }
 
-    /** Lets the load go on for so long. */
+    /** Blocks for the duration while the load continues. */
     OpenLoopLoad runFor(Duration duration) {
         LockSupport.parkNanos(duration.toNanos());
         return this;
     }
 
-    /** What users have seen up to now; the load goes on. */
-    LoadReport soFar() {
+    /** Returns the results so far without stopping the load. */
+    LoadReport currentReport() {
         return new LoadReport(outcomes);
     }
 
     /**
-     * Ends the load, waits for the answers still to come, and tells what users saw.
+     * Stops the load, waits for in-flight requests, and returns the results.
      *
-     * @throws IllegalStateException when fewer requests were sent than were due, or the end of one isn't known
+     * @throws IllegalStateException if too few of the scheduled requests were sent, or a request did not complete
      */
     public LoadReport stop() throws InterruptedException {
         close();
-        long due = (System.nanoTime() - begun) / gapNanos;
+        long due = (System.nanoTime() - startNanos) / intervalNanos;
         long deadline = System.nanoTime() + TIMEOUT.plusSeconds(5).toNanos();
         while (outcomes.size() < sent.get() && System.nanoTime() < deadline) {
             TimeUnit.MILLISECONDS.sleep(20);
         }
-        if (outcomes.size() != sent.get() || sent.get() < due * SHARE_THAT_COUNTS) {
-            throw new IllegalStateException(
-                    due + " requests were due, " + sent + " were sent, and " + outcomes.size() + " have ended");
+        if (outcomes.size() != sent.get() || sent.get() < due * MIN_SENT_FRACTION) {
+            throw new IllegalStateException("invalid load run: " + due + " requests scheduled, " + sent + " sent, "
+                    + outcomes.size() + " completed");
         }
         return new LoadReport(outcomes);
     }
 
     @Override
     public void close() {
-        ended = true;
+        stopped = true;
         try {
             pacer.join();
         } catch (InterruptedException e) {
@@ -98,18 +98,18 @@ public final class OpenLoopLoad implements AutoCloseable {
     }
 
     private void pace() {
-        Instant begunAt = Instant.now();
-        for (long number = 0; !ended; number++) {
-            long due = begun + number * gapNanos;
+        Instant startedAt = Instant.now();
+        for (long number = 0; !stopped; number++) {
+            long due = startNanos + number * intervalNanos;
             while (System.nanoTime() < due) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
-            send(due, begunAt.plusNanos(number * gapNanos));
+            send(due, startedAt.plusNanos(number * intervalNanos));
         }
     }
 
-    /** The time limit is for the whole answer; the client's own would end with its head. */
-    private void send(long due, Instant dueAt) {
+    /** The timeout covers the whole response. The HTTP client's own timeout would cover only the headers. */
+    private void send(long due, Instant scheduledAt) {
         sent.incrementAndGet();
         var _ = Http.CLIENT
                 .sendAsync(request, BodyHandlers.ofString())
@@ -118,26 +118,30 @@ public final class OpenLoopLoad implements AutoCloseable {
                     Duration latency = Duration.ofNanos(System.nanoTime() - due);
                     outcomes.add(
                             failure == null
-                                    ? outcome(dueAt, latency, response)
-                                    : new Outcome(dueAt, latency, 0, "", String.valueOf(failure)));
+                                    ? outcome(scheduledAt, latency, response)
+                                    : new Outcome(scheduledAt, latency, 0, "", String.valueOf(failure)));
                 });
     }
 
-    private static Outcome outcome(Instant dueAt, Duration latency, HttpResponse<String> response) {
+    private static Outcome outcome(Instant scheduledAt, Duration latency, HttpResponse<String> response) {
         String servedBy = response.headers().firstValue("x-served-by").orElse("");
         return new Outcome(
-                dueAt, latency, response.statusCode(), servedBy, response.statusCode() == 200 ? "" : response.body());
+                scheduledAt,
+                latency,
+                response.statusCode(),
+                servedBy,
+                response.statusCode() == 200 ? "" : response.body());
     }
 
     /**
-     * How one request ended.
+     * The outcome of one request.
      *
-     * @param dueAt when it was to be sent
-     * @param status 0 when there was no answer
-     * @param servedBy the node that answered, empty when none did
-     * @param problem what the user saw instead of an answer; empty on success
+     * @param scheduledAt the scheduled send time
+     * @param status 0 if there was no response
+     * @param servedBy the node that responded, or empty if none did
+     * @param error the error that the client saw, or empty on success
      */
-    public record Outcome(Instant dueAt, Duration latency, int status, String servedBy, String problem) {
+    public record Outcome(Instant scheduledAt, Duration latency, int status, String servedBy, String error) {
 
         public boolean isError() {
             return status != 200;

@@ -28,12 +28,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A quickstart that was started the way a user starts one, and the signals to hurt it with. */
+/** A quickstart launched through its script, with methods that inject faults into its processes. */
 public final class RunningQuickstart implements AutoCloseable {
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(5);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Pattern READY = Pattern.compile(
             "ready: gateway=(?<gateway>\\S+) control=(?<control>\\S+) token=(?<token>\\S+) data=(?<data>.+)");
@@ -55,11 +55,11 @@ public final class RunningQuickstart implements AutoCloseable {
     /**
      * Starts a topology with one process per service: {@code --regions 1}, unless {@code more} has that option.
      *
-     * @param more arguments of the script
+     * @param extraArguments arguments of the script
      */
-    public static RunningQuickstart start(Path dataDirectory, Ports ports, String... more)
+    public static RunningQuickstart start(Path dataDirectory, Ports ports, String... extraArguments)
             throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(more));
+        List<String> arguments = new ArrayList<>(List.of(extraArguments));
         if (!arguments.contains("--regions")) {
             arguments.addAll(List.of("--regions", "1"));
         }
@@ -91,18 +91,19 @@ public final class RunningQuickstart implements AutoCloseable {
                 command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         CompletableFuture<Matcher> ready = new CompletableFuture<>();
         List<String> output = new CopyOnWriteArrayList<>();
-        // Not a virtual thread: reading a pipe holds the carrier, and two would leave none to others on two cores.
+        // Reading a pipe blocks a virtual thread's carrier, so two readers would starve a two-core machine.
         Thread.ofPlatform()
                 .daemon()
                 .name("quickstart-output")
-                .start(() -> read(launcher.getInputStream(), output, ready));
-        Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy)); // For who is ended before it closes this.
+                .start(() -> readOutput(launcher.getInputStream(), output, ready));
+        Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy)); // In case the JVM exits before close().
         try {
-            return new RunningQuickstart(launcher, ports, ready.get(START_LIMIT.toSeconds(), TimeUnit.SECONDS), output);
+            return new RunningQuickstart(
+                    launcher, ports, ready.get(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS), output);
         } catch (TimeoutException | ExecutionException e) {
             launcher.destroy();
-            launcher.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS);
-            throw new IOException("the quickstart did not come up", e);
+            launcher.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            throw new IOException("the quickstart did not start", e);
         }
     }
 
@@ -113,7 +114,7 @@ public final class RunningQuickstart implements AutoCloseable {
         return command;
     }
 
-    /** The script with these arguments, to be started. */
+    /** Returns a builder that runs the script with these arguments. */
     static ProcessBuilder command(String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(home().resolve("quickstart").toString());
@@ -121,7 +122,7 @@ public final class RunningQuickstart implements AutoCloseable {
         return new ProcessBuilder(command).directory(Path.of("/").toFile());
     }
 
-    /** The root of the repository. */
+    /** Returns the root of the repository. */
     static Path home() {
         return Path.of(System.getProperty("holdfast.home", ".."))
                 .toAbsolutePath()
@@ -129,8 +130,8 @@ public final class RunningQuickstart implements AutoCloseable {
     }
 
     /**
-     * An offset at which all ports are free at this moment. Offsets lie further apart than the ports of one quickstart, or
-     * a port that another one's dead service will want again would count as free.
+     * Finds an offset at which all ports are currently free. The step exceeds the port range of one quickstart.
+     * Otherwise, the port of another quickstart's stopped service would appear to be free.
      */
     public static Ports freePorts() throws IOException {
         for (int offset = 11_000; offset <= 21_000; offset += 2_000) {
@@ -139,14 +140,14 @@ public final class RunningQuickstart implements AutoCloseable {
                 return ports;
             }
         }
-        throw new IOException("every offset has a busy port");
+        throw new IOException("every port offset has a port in use");
     }
 
-    private static void read(InputStream output, List<String> seen, CompletableFuture<Matcher> ready) {
+    private static void readOutput(InputStream output, List<String> captured, CompletableFuture<Matcher> ready) {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(output, StandardCharsets.UTF_8))) {
             lines.lines().forEach(line -> {
                 System.out.println("quickstart | " + line);
-                seen.add(line);
+                captured.add(line);
                 Matcher matcher = READY.matcher(line);
                 if (matcher.matches()) {
                     ready.complete(matcher);
@@ -155,28 +156,29 @@ public final class RunningQuickstart implements AutoCloseable {
         } catch (IOException | UncheckedIOException e) {
             ready.completeExceptionally(e);
         }
-        ready.completeExceptionally(new IOException("it ended without the line that begins with \"ready:\""));
+        ready.completeExceptionally(new IOException("the quickstart exited without printing its \"ready:\" line"));
     }
 
     public String gateway() {
         return ready.group("gateway");
     }
 
-    /** The gateway of the region with that number, from 1, where there are several. */
+    /** Returns the gateway URL of a region in a multi-region topology. Regions are numbered from 1. */
     public String regionalGateway(int number) {
         return "http://127.0.0.1:" + ports.regionalGateway(number);
     }
 
-    /** The lines that it prints for people to paste into a terminal. */
-    List<String> thingsToTry() {
-        await("the things to try are printed").until(() -> output.stream().anyMatch(line -> line.startsWith("Ctrl-C")));
+    /** Returns the commands that the quickstart prints for users to paste into a terminal. */
+    List<String> suggestedCommands() {
+        await("the suggested commands are printed")
+                .until(() -> output.stream().anyMatch(line -> line.startsWith("Ctrl-C")));
         return output.stream()
                 .filter(line -> line.startsWith("     "))
                 .map(String::strip)
                 .toList();
     }
 
-    /** Of an operator. */
+    /** Returns an operator's access token. */
     public String token() {
         return ready.group("token");
     }
@@ -185,7 +187,7 @@ public final class RunningQuickstart implements AutoCloseable {
         return Path.of(ready.group("data"));
     }
 
-    /** The address of the status page. */
+    /** Returns the URL of the status page. */
     String statusPage() {
         return ready.group("control") + "/";
     }
@@ -198,21 +200,21 @@ public final class RunningQuickstart implements AutoCloseable {
         return launcher;
     }
 
-    /** Of a sample node, not through the gateway. */
+    /** Returns the direct URL of a sample node. */
     public String node(String name) {
         return "http://127.0.0.1:" + ports.node(Integer.parseInt(name.substring("node-".length())));
     }
 
-    /** The database, through the gateway and not. */
-    LedgerTraffic.Target database() {
-        Map<String, LedgerTraffic.Server> servers = new LinkedHashMap<>();
+    /** Returns the addresses of the database, both through the gateway and direct. */
+    WriteTraffic.Target database() {
+        Map<String, WriteTraffic.Server> servers = new LinkedHashMap<>();
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
             servers.put(
                     "db-" + number,
-                    new LedgerTraffic.Server(
+                    new WriteTraffic.Server(
                             InetSocketAddress.createUnresolved("127.0.0.1", ports.database(number)), Optional.empty()));
         }
-        return new LedgerTraffic.Target(
+        return new WriteTraffic.Target(
                 InetSocketAddress.createUnresolved("127.0.0.1", ports.databaseReadWrite()),
                 servers,
                 secret("database"));
@@ -236,7 +238,7 @@ public final class RunningQuickstart implements AutoCloseable {
         }
     }
 
-    /** What {@code processes.json} says at this moment: process ids by name. */
+    /** Returns the PIDs currently in {@code processes.json}, by process name. */
     Map<String, Long> processes() {
         try {
             Map<String, Long> processes = new LinkedHashMap<>();
@@ -257,7 +259,7 @@ public final class RunningQuickstart implements AutoCloseable {
         signal("KILL", pid(name).orElseThrow());
     }
 
-    /** Stops the process where it is, as a machine that hangs would; its port still takes connections. */
+    /** Freezes the process to simulate a hung machine. Its port still accepts connections. */
     public void freeze(String name) throws IOException, InterruptedException {
         signal("STOP", pid(name).orElseThrow());
     }
@@ -266,37 +268,37 @@ public final class RunningQuickstart implements AutoCloseable {
         signal("CONT", pid(name).orElseThrow());
     }
 
-    /** Takes a process down until {@link #bringBack}. */
-    public void takeDown(String name) throws IOException, InterruptedException {
-        hook("/processes/" + name + "/stop");
+    /** Stops a process until {@link #startProcess} is called. */
+    public void stopProcess(String name) throws IOException, InterruptedException {
+        callHook("/processes/" + name + "/stop");
     }
 
-    public void bringBack(String name) throws IOException, InterruptedException {
-        hook("/processes/" + name + "/start");
+    public void startProcess(String name) throws IOException, InterruptedException {
+        callHook("/processes/" + name + "/start");
     }
 
     public void restart(String name) throws IOException, InterruptedException {
-        hook("/nodes/" + name + "/restart");
+        callHook("/nodes/" + name + "/restart");
     }
 
-    /** Kills all that runs in a region at once, as when it loses its power. */
+    /** Kills all processes of a region at once, to simulate a power loss. */
     void killRegion(String region) throws IOException, InterruptedException {
-        hook("/regions/" + region + "/kill");
+        callHook("/regions/" + region + "/kill");
     }
 
-    void bringRegionBack(String region) throws IOException, InterruptedException {
-        hook("/regions/" + region + "/start");
+    void startRegion(String region) throws IOException, InterruptedException {
+        callHook("/regions/" + region + "/start");
     }
 
-    private void hook(String path) throws IOException, InterruptedException {
+    private void callHook(String path) throws IOException, InterruptedException {
         Http.post("http://127.0.0.1:" + ports.restartHook() + path + "?token=" + secret("restart-hook"));
     }
 
-    /** Waits until the process that had this id has been replaced by one that runs. */
-    public void awaitReplaced(String name, long before) {
-        await(name + " is started again")
+    /** Waits until the process is running with a different PID. */
+    public void awaitRestarted(String name, long previousPid) {
+        await(name + " has restarted")
                 .atMost(Duration.ofMinutes(2))
-                .until(() -> pid(name).filter(pid -> pid != before).isPresent());
+                .until(() -> pid(name).filter(pid -> pid != previousPid).isPresent());
     }
 
     static void signal(String signal, long pid) throws IOException, InterruptedException {
@@ -305,16 +307,16 @@ public final class RunningQuickstart implements AutoCloseable {
                 .start()
                 .waitFor();
         if (result != 0) {
-            throw new IOException("process " + pid + " could not be sent " + signal);
+            throw new IOException("could not send SIG" + signal + " to process " + pid);
         }
     }
 
-    /** Stops it by SIGTERM; returns the exit code. */
+    /** Stops the quickstart with SIGTERM and returns its exit code. */
     int stop() throws InterruptedException {
         launcher.destroy();
-        if (!launcher.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        if (!launcher.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             launcher.destroyForcibly();
-            throw new AssertionError("the quickstart did not end within " + STOP_LIMIT);
+            throw new AssertionError("the quickstart did not exit within " + STOP_TIMEOUT);
         }
         return launcher.exitValue();
     }
@@ -330,7 +332,7 @@ public final class RunningQuickstart implements AutoCloseable {
         }
     }
 
-    /** Returns the gateway's port that leads to the database's standbys. */
+    /** Returns the gateway port that routes to the database's standbys. */
     public int databaseReadOnlyPort() {
         return ports.databaseReadOnly();
     }

@@ -1,4 +1,4 @@
-/** The whole suite as real processes, under faults. */
+/** Fault-injection tests that run the whole suite as real processes. */
 @NullMarked
 package dev.holdfast.endtoend;
 

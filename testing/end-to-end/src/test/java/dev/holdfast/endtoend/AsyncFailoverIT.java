@@ -3,7 +3,7 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.endtoend.DatabaseControl.Durability;
-import dev.holdfast.platform.store.postgres.FolderInMemory;
+import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -18,21 +18,21 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The PostgreSQL cluster without synchronous standbys: what is reported as lost is what was lost. */
+/** Verifies that the reported data loss matches the actual loss in a cluster without synchronous standbys. */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AsyncFailoverIT {
 
-    private static final Duration WHOLE_LIMIT = Duration.ofMinutes(3);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
 
     private RunningQuickstart quickstart;
     private DatabaseControl database;
 
     @BeforeAll
-    void start(@TempDir(factory = FolderInMemory.class) Path folder) throws Exception {
-        quickstart = RunningQuickstart.start(folder.resolve("data"), RunningQuickstart.freePorts());
-        quickstart.takeDown("ledger"); // It writes rows that this test doesn't count.
+    void start(@TempDir(factory = InMemoryTempDirFactory.class) Path directory) throws Exception {
+        quickstart = RunningQuickstart.start(directory.resolve("data"), RunningQuickstart.freePorts());
+        quickstart.stopProcess("ledger"); // It writes rows that this test does not count.
         database = quickstart.databaseControl();
     }
 
@@ -42,80 +42,84 @@ class AsyncFailoverIT {
     }
 
     private interface Fault {
-        void strike(DatabaseNode primary) throws Exception;
+        void inject(DatabaseNode primary) throws Exception;
     }
 
-    /** What came of a fault. */
-    private record Outcome(LedgerTraffic.Result traffic, JsonNode report) {}
+    /** The result of a fault injection. */
+    private record Outcome(WriteTraffic.Result traffic, JsonNode report) {}
 
-    private Outcome strike(String name, Fault fault) throws Exception {
-        String former = database.primaryNode();
-        LedgerTraffic.Result result;
-        try (LedgerTraffic traffic = new LedgerTraffic(quickstart.database())) {
+    private Outcome runWithFault(String name, Fault fault) throws Exception {
+        String formerPrimary = database.primaryNode();
+        WriteTraffic.Result result;
+        try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
             traffic.start();
             TimeUnit.SECONDS.sleep(2);
-            fault.strike(quickstart.databaseNode(former));
-            database.awaitReplaced(former, WHOLE_LIMIT);
-            database.awaitWhole(WHOLE_LIMIT);
+            fault.inject(quickstart.databaseNode(formerPrimary));
+            database.awaitPrimaryReplaced(formerPrimary, RECOVERY_TIMEOUT);
+            database.awaitHealthy(RECOVERY_TIMEOUT);
             TimeUnit.SECONDS.sleep(1);
             result = traffic.finish();
         }
-        JsonNode report = database.newestReport();
+        JsonNode report = database.latestReport();
         System.out.println(name + ": " + result);
         System.out.println(name + ": " + report);
         assertThat(result.splitBrain()).isEmpty();
         assertThat(report.path("state").asString()).isEqualTo("COMPLETED");
-        assertThat(report.path("former").asString()).isEqualTo(former);
+        assertThat(report.path("formerPrimary").asString()).isEqualTo(formerPrimary);
         return new Outcome(result, report);
     }
 
-    private static void assertLossIsWhatWasCounted(Outcome outcome) {
-        assertThat(outcome.report().path("lost")).hasSize(1);
-        assertThat(ReportedLoss.of(outcome.report()))
-                .matches(loss -> loss.isWhatWasCounted(outcome.traffic()), "is what the writers miss");
+    private static void assertReportedLossMatchesMissingRows(Outcome outcome) {
+        assertThat(outcome.report().path("dataLoss")).hasSize(1);
+        assertThat(ReportedDataLoss.of(outcome.report()))
+                .matches(loss -> loss.isConsistentWith(outcome.traffic()), "matches the writers' missing rows");
     }
 
     @Test
     @Order(1)
-    void aPrimaryThatLosesItsPowerBeforeItsLogIsSentLosesWhatIsReported() throws Exception {
-        database.declare(Durability.ASYNC, WHOLE_LIMIT);
-        assertThat(database.primary().path("wanted").path("required").asInt()).isZero();
+    void reportsDataLossWhenPrimaryCrashesWithUnsentWal() throws Exception {
+        database.setDurability(Durability.ASYNC, RECOVERY_TIMEOUT);
+        assertThat(database.primary().path("desired").path("required").asInt()).isZero();
 
-        Outcome outcome = strike("async crash", primary -> {
-            primary.holdBackLog();
+        Outcome outcome = runWithFault("async crash", primary -> {
+            primary.freezeWalSenders();
             TimeUnit.MILLISECONDS.sleep(700);
             primary.crash();
         });
 
         assertThat(outcome.traffic().lost()).isNotEmpty();
-        assertLossIsWhatWasCounted(outcome);
-        assertThat(Path.of(outcome.report().path("lost").path(0).path("kept").asString()))
+        assertReportedLossMatchesMissingRows(outcome);
+        assertThat(Path.of(outcome.report()
+                        .path("dataLoss")
+                        .path(0)
+                        .path("retainedDirectory")
+                        .asString()))
                 .isDirectory();
     }
 
     @Test
     @Order(2)
-    void aPrimaryWhoseAgentHangsIsEndedWithItsLeaseAndReplaced() throws Exception {
-        String former = database.primaryNode();
-        Outcome outcome = strike("async agent", primary -> {
-            quickstart.freeze(former);
-            database.awaitReplaced(former, WHOLE_LIMIT);
-            quickstart.thaw(former);
+    void replacesPrimaryWithFrozenAgentAfterLeaseExpires() throws Exception {
+        String formerPrimary = database.primaryNode();
+        Outcome outcome = runWithFault("async agent", primary -> {
+            quickstart.freeze(formerPrimary);
+            database.awaitPrimaryReplaced(formerPrimary, RECOVERY_TIMEOUT);
+            quickstart.thaw(formerPrimary);
         });
 
-        assertLossIsWhatWasCounted(outcome);
+        assertReportedLossMatchesMissingRows(outcome);
     }
 
     @Test
     @Order(3)
-    void backInQuorumNothingIsLost() throws Exception {
-        database.declare(Durability.QUORUM, WHOLE_LIMIT);
+    void losesNoWritesAfterSwitchingBackToQuorumDurability() throws Exception {
+        database.setDurability(Durability.QUORUM, RECOVERY_TIMEOUT);
         JsonNode lease = database.primary().path("lease");
         assertThat(lease.isMissingNode() || lease.isNull()).isTrue();
 
-        Outcome outcome = strike("quorum crash", DatabaseNode::crash);
+        Outcome outcome = runWithFault("quorum crash", DatabaseNode::crash);
 
         assertThat(outcome.traffic().lost()).isEmpty();
-        assertThat(outcome.report().path("loss").asString()).isEqualTo("no acknowledged write");
+        assertThat(outcome.report().path("dataLossSummary").asString()).isEqualTo("no acknowledged write");
     }
 }

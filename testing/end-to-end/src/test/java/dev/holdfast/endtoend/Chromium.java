@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Chromium that is installed on this machine, without a window. One thread only. */
+/** The locally installed Chromium in headless mode. Not thread-safe. */
 final class Chromium implements AutoCloseable {
 
-    private static final List<String> PROGRAMS = List.of("chromium", "chromium-browser", "google-chrome");
+    private static final List<String> EXECUTABLES = List.of("chromium", "chromium-browser", "google-chrome");
 
-    static final String MISSING = "no Chromium (" + String.join(", ", PROGRAMS) + ") is on the PATH, so the status page"
-            + " is not tested in a browser; install it with: apt-get install chromium";
+    static final String MISSING =
+            "no Chromium (" + String.join(", ", EXECUTABLES) + ") is on the PATH, so the status page"
+                    + " is not tested in a browser; install it with: apt-get install chromium";
 
-    /** Containers give its sandbox no namespaces, and it is to speak to nobody but the gateway. */
+    /** Containers provide no namespaces for the sandbox, and the browser must connect only to the gateway. */
     private static final List<String> ARGUMENTS = List.of(
             "--no-sandbox",
             "--disable-gpu",
@@ -37,16 +38,16 @@ final class Chromium implements AutoCloseable {
         this.browser = browser;
     }
 
-    /** Fails, saying what to install, where there is no Chromium. */
+    /** Starts the browser. Fails with installation instructions if Chromium is missing. */
     static Chromium start() {
-        Path program = find().orElseThrow(() -> new AssertionError(MISSING));
+        Path executable = find().orElseThrow(() -> new AssertionError(MISSING));
         Playwright playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         try {
             Browser browser = playwright
                     .chromium()
                     .launch(new BrowserType.LaunchOptions()
-                            .setExecutablePath(program)
+                            .setExecutablePath(executable)
                             .setArgs(ARGUMENTS));
             return new Chromium(playwright, browser);
         } catch (RuntimeException e) {
@@ -56,14 +57,15 @@ final class Chromium implements AutoCloseable {
     }
 
     static Optional<Path> find() {
-        List<String> folders = List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
-        return PROGRAMS.stream()
-                .flatMap(program -> folders.stream().map(folder -> Path.of(folder, program)))
+        List<String> directories =
+                List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
+        return EXECUTABLES.stream()
+                .flatMap(executable -> directories.stream().map(directory -> Path.of(directory, executable)))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
 
-    /** An empty page in a profile of its own, 1280 pixels wide. */
+    /** Opens an empty page, 1280 pixels wide, in a separate browser context. */
     Page newPage() {
         return browser.newContext(new Browser.NewContextOptions().setViewportSize(1280, 800))
                 .newPage();

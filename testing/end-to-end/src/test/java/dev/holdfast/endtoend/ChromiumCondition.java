@@ -4,7 +4,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Skips tests where there is no Chromium, but not where {@code CI=true}: there they run, and fail. */
+/** Skips tests if Chromium is missing. With {@code CI=true}, they run and fail instead. */
 final class ChromiumCondition implements ExecutionCondition {
 
     @Override
@@ -13,7 +13,7 @@ final class ChromiumCondition implements ExecutionCondition {
             return ConditionEvaluationResult.enabled("Chromium is installed");
         }
         if ("true".equals(System.getenv("CI"))) {
-            return ConditionEvaluationResult.enabled("CI leaves no test out");
+            return ConditionEvaluationResult.enabled("CI never skips tests");
         }
         System.out.println("SKIPPED " + context.getDisplayName() + ": " + Chromium.MISSING);
         return ConditionEvaluationResult.disabled(Chromium.MISSING);

@@ -32,7 +32,7 @@ class ComposeIT {
             Installation first = connect();
             first.underLoad("docker kill", () -> killAndRestart(first));
             String rows = first.checksum();
-            String failover = first.database().newestReport().path("id").asString();
+            String failover = first.database().latestReport().path("id").asString();
 
             shell.run("docker compose down");
             shell.run(UP);
@@ -55,7 +55,7 @@ class ComposeIT {
     private void killAndRestart(Installation installation) throws Exception {
         String primary = installation.database().primaryNode();
         shell.run("docker kill $(docker compose ps -q web-1 " + primary + ")");
-        installation.database().awaitReplaced(primary, Installation.TIMEOUT);
+        installation.database().awaitPrimaryReplaced(primary, Installation.TIMEOUT);
 
         // Docker assigns the lowest free address, so this order makes the two containers swap theirs.
         shell.run("docker start $(docker compose ps -aq " + primary + ") $(docker compose ps -aq web-1)");

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ControlPlaneLossIT {
 
     /** Timeout for all five control services to restart at once. Each needs about 30 s of two loaded cores. */
-    private static final Duration RETURN_LIMIT = Duration.ofMinutes(5);
+    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(5);
 
     /** Requests per second. Five JVMs that start at once leave the gateway a fraction of a core on a small machine. */
     private static final int RATE_DURING_RESTART = 50;
@@ -38,8 +38,8 @@ class ControlPlaneLossIT {
             for (String service : ControlServices.NAMES) {
                 long before = quickstart.pid(service).orElseThrow();
                 quickstart.kill(service);
-                quickstart.awaitReplaced(service, before);
-                quickstart.bringBack(service); // Waits until it works again.
+                quickstart.awaitRestarted(service, before);
+                quickstart.startProcess(service); // Waits until it is ready.
             }
             LoadReport report = load.stop();
             System.out.println("each control service killed in turn: " + report);
@@ -48,7 +48,7 @@ class ControlPlaneLossIT {
     }
 
     @Test
-    void aNodeThatDiesWhileAllControlServicesAreDownIsEjected() throws Exception {
+    void ejectsNodeThatDiesWhileAllControlServicesAreDown() throws Exception {
         try (OpenLoopLoad load =
                 OpenLoopLoad.start(quickstart.gateway(), RATE_DURING_RESTART).runFor(Duration.ofSeconds(1))) {
             Map<String, Long> before = new HashMap<>();
@@ -65,58 +65,58 @@ class ControlPlaneLossIT {
             System.out.println("all control services killed, then a node: verdict after "
                     + Duration.between(killed, Instant.now()).toMillis() + " ms; " + report);
             assertThat(report.errors()).isEmpty();
-            assertThat(report.servedBy("node-2", killed.plusMillis(50), Instant.MAX))
+            assertThat(report.countServedBy("node-2", killed.plusMillis(50), Instant.MAX))
                     .isZero();
-            before.forEach(quickstart::awaitReplaced);
+            before.forEach(quickstart::awaitRestarted);
         }
     }
 
     @Test
-    void aNodeThatDiesWhileTheStoreRestartsIsEjected() throws Exception {
+    void ejectsNodeThatDiesDuringStoreRestart() throws Exception {
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(1))) {
             long before = quickstart.pid("postgres").orElseThrow();
             quickstart.kill("postgres");
             quickstart.kill("node-4");
             Instant killed = Instant.now();
-            quickstart.awaitReplaced("postgres", before);
+            quickstart.awaitRestarted("postgres", before);
             awaitVerdict("node-4", "UNHEALTHY");
             LoadReport report = load.stop();
             System.out.println("store killed, then a node: verdict after "
                     + Duration.between(killed, Instant.now()).toMillis() + " ms; " + report);
             assertThat(report.errors()).isEmpty();
-            assertThat(report.servedBy("node-4", killed.plusMillis(50), Instant.MAX))
+            assertThat(report.countServedBy("node-4", killed.plusMillis(50), Instant.MAX))
                     .isZero();
         }
     }
 
     @Test
-    void aGatewayStartedWithoutTheStoreServesFromDiskAndSendsNothingToNodesKnownDown() throws Exception {
+    void gatewayStartsFromSnapshotWithoutStoreAndSkipsUnhealthyNodes() throws Exception {
         Http.post(quickstart.node("node-3") + "/faults?health=503");
         awaitVerdict("node-3", "UNHEALTHY");
-        await("the gateway knows").until(() -> !control.inRotation("node-3"));
-        quickstart.takeDown("postgres");
-        TimeUnit.SECONDS.sleep(1); // The gateway writes down what it knows at most half a second later.
+        await("node-3 is out of rotation").until(() -> !control.isInRotation("node-3"));
+        quickstart.stopProcess("postgres");
+        TimeUnit.SECONDS.sleep(1); // The gateway saves its snapshot within half a second.
         long before = quickstart.pid("gateway-service").orElseThrow();
         quickstart.kill("gateway-service");
-        quickstart.awaitReplaced("gateway-service", before);
-        quickstart.bringBack("gateway-service"); // Waits until it works again.
+        quickstart.awaitRestarted("gateway-service", before);
+        quickstart.startProcess("gateway-service"); // Waits until it is ready.
         long requestsBefore = requests("node-3");
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(5))) {
             LoadReport report = load.stop();
             System.out.println("gateway started without the store: " + report);
             assertThat(report.errors()).isEmpty();
-            assertThat(report.answers()).containsOnlyKeys("node-1", "node-2", "node-4");
+            assertThat(report.responsesByNode()).containsOnlyKeys("node-1", "node-2", "node-4");
             assertThat(requests("node-3")).isEqualTo(requestsBefore);
         } finally {
-            quickstart.bringBack("postgres");
+            quickstart.startProcess("postgres");
         }
     }
 
     private void awaitVerdict(String node, String verdict) {
         await(node + " is " + verdict)
-                .atMost(RETURN_LIMIT)
+                .atMost(RESTART_TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
-                .ignoreExceptionsInstanceOf(IOException.class) // While the control API is away.
+                .ignoreExceptionsInstanceOf(IOException.class) // The control API may be unavailable.
                 .until(() -> control.node(node).path("health").asString().equals(verdict));
     }
 

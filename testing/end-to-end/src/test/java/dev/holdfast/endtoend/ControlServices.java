@@ -2,7 +2,7 @@ package dev.holdfast.endtoend;
 
 import java.util.List;
 
-/** The processes that make up the control plane beside the store and the gateway. */
+/** The control plane processes other than the store and the gateway. */
 final class ControlServices {
 
     static final List<String> NAMES =

@@ -49,22 +49,23 @@ class DataLossIT {
 
     @Test
     void reportsUnknownLossAndThenMeasuresItWhenCommitsDoNotWait() throws Exception {
-        String former = database.primaryNode();
+        String formerPrimary = database.primaryNode();
         execute("CREATE TABLE public.weakened (id int)");
         execute("ALTER DATABASE postgres SET synchronous_commit = local");
         await().until(() -> !database.primary().path("durabilityRisks").isEmpty());
         assertThat(journal("DRIFT_DETECTED")).contains("synchronous_commit is local for database postgres");
 
-        quickstart.databaseNode(former).holdBackLog();
+        quickstart.databaseNode(formerPrimary).freezeWalSenders();
         execute("INSERT INTO public.weakened SELECT generate_series(1, 100)");
-        quickstart.databaseNode(former).crash();
-        database.awaitReplaced(former, TIMEOUT);
+        quickstart.databaseNode(formerPrimary).crash();
+        database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
         installation.awaitHealthy();
 
         assertThat(installation.query("SELECT count(*) FROM public.weakened")).isEqualTo("0");
         assertThat(journal("FAILOVER_PROMOTING")).contains("unknown, because durability was weakened");
-        JsonNode report = database.newestReport();
-        assertThat(report.path("lost").path(0).path("transactions").asLong()).isPositive();
+        JsonNode report = database.latestReport();
+        assertThat(report.path("dataLoss").path(0).path("transactions").asLong())
+                .isPositive();
 
         execute("ALTER DATABASE postgres RESET synchronous_commit");
         await().until(() -> journal("DRIFT_DETECTED").contains("still use that value"));
@@ -78,8 +79,8 @@ class DataLossIT {
 
     @Test
     void replacesAPrimaryWhoseDataDirectoryWasRolledBack() throws Exception {
-        String former = database.primaryNode();
-        Path data = quickstart.databaseNode(former).data();
+        String formerPrimary = database.primaryNode();
+        Path data = quickstart.databaseNode(formerPrimary).data();
         Path snapshot = data.resolveSibling("snapshot");
         Shell shell = new Shell(Map.of("DATA", data.toString(), "SNAPSHOT", snapshot.toString()));
         execute("CREATE TABLE public.rolled_back (id int)");
@@ -91,28 +92,28 @@ class DataLossIT {
         awaitRowsOnEveryNode();
 
         List<String> standbys =
-                NODES.stream().filter(node -> !node.equals(former)).toList();
+                NODES.stream().filter(node -> !node.equals(formerPrimary)).toList();
         // The pause makes the controller try to restart the primary, where it could otherwise just replace it.
         quickstart.control().post(DatabaseControl.CLUSTER + "/failover/pause", "{\"reason\": \"test\"}");
-        for (String node : List.of(standbys.getFirst(), standbys.getLast(), former)) {
-            quickstart.takeDown(node);
+        for (String node : List.of(standbys.getFirst(), standbys.getLast(), formerPrimary)) {
+            quickstart.stopProcess(node);
         }
         await().until(() -> !Files.exists(data.resolve("postmaster.pid")));
         shell.run("rm -r \"$DATA\" && mv \"$SNAPSHOT\" \"$DATA\"");
-        for (String node : List.of(former, standbys.getFirst(), standbys.getLast())) {
-            quickstart.bringBack(node);
+        for (String node : List.of(formerPrimary, standbys.getFirst(), standbys.getLast())) {
+            quickstart.startProcess(node);
         }
 
         await().until(() -> journal("DRIFT_DETECTED").contains("was rolled back"));
         quickstart.control().post(DatabaseControl.CLUSTER + "/failover/resume");
 
         installation.awaitHealthy();
-        assertThat(database.primaryNode()).isNotEqualTo(former);
+        assertThat(database.primaryNode()).isNotEqualTo(formerPrimary);
         awaitRowsOnEveryNode();
     }
 
     private void awaitRowsOnEveryNode() {
-        for (LedgerTraffic.Server server : quickstart.database().servers().values()) {
+        for (WriteTraffic.Server server : quickstart.database().servers().values()) {
             Installation direct = new Installation(
                     installation.gateway(), installation.control(), server.address(), installation.password());
             await().ignoreExceptions()

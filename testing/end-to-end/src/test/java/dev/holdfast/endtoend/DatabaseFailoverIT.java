@@ -3,7 +3,7 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.platform.store.postgres.FolderInMemory;
+import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,19 +16,21 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The PostgreSQL cluster under faults, with writers through the gateway and sessions from before the fault. */
+/**
+ * Injects faults into the PostgreSQL cluster while clients write through the gateway and over existing direct sessions.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 class DatabaseFailoverIT {
 
-    private static final Duration WHOLE_LIMIT = Duration.ofMinutes(2);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
     private RunningQuickstart quickstart;
     private DatabaseControl database;
 
     @BeforeAll
-    void start(@TempDir(factory = FolderInMemory.class) Path folder) throws Exception {
-        quickstart = RunningQuickstart.start(folder.resolve("data"), RunningQuickstart.freePorts());
+    void start(@TempDir(factory = InMemoryTempDirFactory.class) Path directory) throws Exception {
+        quickstart = RunningQuickstart.start(directory.resolve("data"), RunningQuickstart.freePorts());
         database = quickstart.databaseControl();
     }
 
@@ -38,63 +40,63 @@ class DatabaseFailoverIT {
     }
 
     private interface Fault {
-        void strike(DatabaseNode primary) throws Exception;
+        void inject(DatabaseNode primary) throws Exception;
     }
 
     @Test
-    void aPrimaryThatLosesItsPowerIsReplacedAndNothingAcknowledgedIsLost() throws Exception {
-        JsonNode report = strike("crash", DatabaseNode::crash);
+    void replacesCrashedPrimaryWithoutLosingAcknowledgedWrites() throws Exception {
+        JsonNode report = runWithFault("crash", DatabaseNode::crash);
 
-        assertThat(report.path("loss").asString()).isEqualTo("no acknowledged write");
+        assertThat(report.path("dataLossSummary").asString()).isEqualTo("no acknowledged write");
     }
 
     @Test
-    void aPrimaryWhosePostmasterIsKilledIsReplaced() throws Exception {
-        strike("postmaster", DatabaseNode::killPostmaster);
+    void replacesPrimaryAfterPostmasterIsKilled() throws Exception {
+        runWithFault("postmaster", DatabaseNode::killPostmaster);
     }
 
     @Test
-    void aFrozenPrimaryIsReplacedAndHarmlessWhenItThaws() throws Exception {
-        strike("freeze", primary -> {
+    void replacesFrozenPrimaryWithoutSplitBrainAfterThaw() throws Exception {
+        runWithFault("freeze", primary -> {
             primary.freeze();
             TimeUnit.SECONDS.sleep(10);
             primary.thaw();
         });
     }
 
-    /** A primary that a busy machine makes slow is not handed over until it answers as usual. */
+    /** Retries, because a switchover is rejected while a busy machine makes the primary slow to respond. */
     @Test
-    void aSwitchoverLosesNothing() throws Exception {
-        strike(
+    void switchoverLosesNoWrites() throws Exception {
+        runWithFault(
                 "switchover",
-                primary -> await("the switchover is begun")
-                        .atMost(WHOLE_LIMIT)
+                primary -> await("the switchover starts")
+                        .atMost(RECOVERY_TIMEOUT)
                         .ignoreExceptionsInstanceOf(IOException.class)
                         .untilAsserted(database::switchover));
     }
 
-    /** Writes, strikes the primary, waits until another one is primary and all three are whole, and looks for every row. */
-    private JsonNode strike(String name, Fault fault) throws Exception {
-        database.awaitWhole(WHOLE_LIMIT);
-        String former = database.primaryNode();
-        LedgerTraffic.Result result;
-        try (LedgerTraffic traffic = new LedgerTraffic(quickstart.database())) {
+    /** Injects the fault under write load, waits for a new primary and a healthy cluster, and checks every row. */
+    private JsonNode runWithFault(String name, Fault fault) throws Exception {
+        database.awaitHealthy(RECOVERY_TIMEOUT);
+        String formerPrimary = database.primaryNode();
+        WriteTraffic.Result result;
+        try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
             traffic.start();
             TimeUnit.SECONDS.sleep(2);
-            fault.strike(quickstart.databaseNode(former));
-            database.awaitReplaced(former, WHOLE_LIMIT);
-            database.awaitWhole(WHOLE_LIMIT);
+            fault.inject(quickstart.databaseNode(formerPrimary));
+            database.awaitPrimaryReplaced(formerPrimary, RECOVERY_TIMEOUT);
+            database.awaitHealthy(RECOVERY_TIMEOUT);
             TimeUnit.SECONDS.sleep(1);
             result = traffic.finish();
         }
         System.out.println(name + ": " + result);
         assertThat(result.lost()).isEmpty();
         assertThat(result.splitBrain()).isEmpty();
-        assertThat(result.warned()).isZero();
-        JsonNode report = database.newestReport();
+        assertThat(result.warnings()).isZero();
+        JsonNode report = database.latestReport();
         System.out.println(name + ": " + report);
         assertThat(report.path("state").asString()).isEqualTo("COMPLETED");
-        assertThat(report.path("former").asString()).isEqualTo(former);
+        assertThat(report.path("formerPrimary").asString()).isEqualTo(formerPrimary);
         return report;
     }
 }

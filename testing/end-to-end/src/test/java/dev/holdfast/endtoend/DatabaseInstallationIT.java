@@ -22,15 +22,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The PostgreSQL cluster on networks of its own: cut off, and with the control plane dying while it acts, or gone. */
+/** Tests a PostgreSQL cluster in separate network namespaces under partitions and control plane failures. */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith({NetworkNamespaceCondition.class, SharedSpreadSuite.class})
+@ExtendWith({NetworkNamespaceCondition.class, SharedDistributedSuite.class})
 class DatabaseInstallationIT {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** From the death of a controller until another replica holds its lease, which lasts 2 s. */
+    /** Maximum time from killing a controller until another replica holds its lease, which lasts 2 s. */
     private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(3);
 
     /**
@@ -41,16 +41,16 @@ class DatabaseInstallationIT {
 
     private static final String LEASE = "primary-db";
 
-    private final SpreadSuite suite;
-    private SpreadDatabase database;
+    private final DistributedSuite suite;
+    private DistributedDatabase database;
 
-    DatabaseInstallationIT(SpreadSuite suite) {
+    DatabaseInstallationIT(DistributedSuite suite) {
         this.suite = suite;
     }
 
     @BeforeAll
     void startDatabase() throws Exception {
-        database = SpreadDatabase.start(suite);
+        database = DistributedDatabase.start(suite);
     }
 
     @AfterAll
@@ -59,177 +59,178 @@ class DatabaseInstallationIT {
     }
 
     @BeforeEach
-    void beWhole() throws Exception {
-        database.control().awaitWhole(LIMIT);
+    void awaitHealthyCluster() throws Exception {
+        database.control().awaitHealthy(TIMEOUT);
     }
 
     @Test
-    void aPrimaryThatIsCutOffIsReplacedAndHarmlessWhenItReturns() throws Exception {
+    void replacesPartitionedPrimaryWithoutSplitBrain() throws Exception {
         database.control().acknowledgeFailovers();
-        String former = database.control().primaryNode();
-        LedgerTraffic.Result result = underTraffic(() -> {
-            database.network(former).cut();
+        String formerPrimary = database.control().primaryNode();
+        WriteTraffic.Result result = underTraffic(() -> {
+            database.network(formerPrimary).partition();
             try {
-                database.control().awaitReplaced(former, LIMIT);
-                TimeUnit.SECONDS.sleep(15); // Longer than isolationTimeout: it has stopped itself by then.
+                database.control().awaitPrimaryReplaced(formerPrimary, TIMEOUT);
+                TimeUnit.SECONDS.sleep(15); // Exceeds isolationTimeout, so the node has stopped itself.
             } finally {
-                database.network(former).join();
+                database.network(formerPrimary).heal();
             }
         });
 
-        report("cut off", result);
-        assertThat(database.control().newestReport().path("loss").asString()).isEqualTo("no acknowledged write");
+        assertNoDataLoss("partition", result);
+        assertThat(database.control().latestReport().path("dataLossSummary").asString())
+                .isEqualTo("no acknowledged write");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PROMOTING", "REPOINTING", "VERIFYING", "RECOVERING"})
-    void aFailoverWhoseControllerIsKilledBeforeAPhaseIsEndedByAnother(String phase) throws Exception {
-        String holder = holder();
+    void completesFailoverWhenControllerIsKilledBeforePhase(String phase) throws Exception {
+        String holder = leaseHolderProcess();
         String leaseHolder = suite.lease(LEASE).holder();
         AtomicReference<Instant> takenOverAt = new AtomicReference<>(Instant.MAX);
-        Events kill = () -> {
+        Action kill = () -> {
             suite.kill(holder);
             // A restart would take CPU time from the successor.
             suite.supervisor().stop(holder);
         };
-        Events awaitTakeover = () -> {
+        Action awaitTakeover = () -> {
             await("another replica holds the lease")
-                    .atMost(LIMIT)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(100))
                     .until(() -> !suite.lease(LEASE).holder().equals(leaseHolder));
             takenOverAt.set(Instant.now());
         };
         try {
-            Timing timing = strike(phase, holder, kill, awaitTakeover);
+            Timing timing = killBeforePhase(phase, holder, kill, awaitTakeover);
             Duration takeover = Duration.between(timing.killedAt(), takenOverAt.get());
             System.out.println("lease taken over after " + takeover.toMillis() + " ms");
             assertThat(takeover).as("time to take over the lease").isLessThanOrEqualTo(TAKEOVER_LIMIT);
             assertThat(timing.untilVerified()).as("time to a verified write").isLessThanOrEqualTo(VERIFICATION_LIMIT);
         } finally {
-            suite.supervisor().restart(holder, LIMIT);
+            suite.supervisor().restart(holder, TIMEOUT);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PROMOTING", "REPOINTING", "VERIFYING", "RECOVERING"})
-    void aFailoverIsEndedWhenTheStoreIsRestartedBeforeAPhase(String phase) throws Exception {
+    void completesFailoverWhenStoreRestartsBeforePhase(String phase) throws Exception {
         // The supervisor restarts the store.
-        strike(phase, SpreadSuite.STORE, () -> suite.kill(SpreadSuite.STORE), () -> {});
+        killBeforePhase(phase, DistributedSuite.STORE, () -> suite.kill(DistributedSuite.STORE), () -> {});
     }
 
     private record Timing(Instant killedAt, Duration untilVerified) {}
 
     /**
-     * Crashes the primary, and kills a process just when the failover is about to begin the phase.
+     * Crashes the primary, and kills a process just before the failover enters the phase.
      *
-     * @param afterKill runs when the failover is no longer held
+     * @param afterKill runs after the breakpoint is released
      */
-    private Timing strike(String phase, String process, Events kill, Events afterKill) throws Exception {
+    private Timing killBeforePhase(String phase, String process, Action kill, Action afterKill) throws Exception {
         database.control().acknowledgeFailovers();
-        String former = database.control().primaryNode();
+        String formerPrimary = database.control().primaryNode();
         AtomicReference<Instant> killedAt = new AtomicReference<>(Instant.MAX);
-        LedgerTraffic.Result result = underTraffic(() -> {
+        WriteTraffic.Result result = underTraffic(() -> {
             try {
-                try (HeldFailover failover = HeldFailover.before(phase, suite.store())) {
-                    database.node(former).crash();
-                    await("the failover is about to be " + phase)
-                            .atMost(LIMIT)
+                try (FailoverBreakpoint failover = FailoverBreakpoint.before(phase, suite.store())) {
+                    database.node(formerPrimary).crash();
+                    await("the failover is about to enter " + phase)
+                            .atMost(TIMEOUT)
                             .pollDelay(Duration.ZERO)
                             .pollInterval(Duration.ofMillis(10))
-                            .until(failover::isThere);
+                            .until(failover::isReached);
                     killedAt.set(Instant.now());
-                    kill.happen();
+                    kill.run();
                 }
-                afterKill.happen();
+                afterKill.run();
                 awaitAcknowledged();
             } finally {
-                database.repair(former);
+                database.restartAgent(formerPrimary);
             }
         });
-        JsonNode report = database.control().newestReport();
-        Duration took = Duration.between(killedAt.get(), verifiedAt(report));
-        report(
-                process + " killed before " + phase + ", a write made and read back after " + took.toMillis() + " ms",
-                result);
+        JsonNode report = database.control().latestReport();
+        Duration elapsed = Duration.between(killedAt.get(), verifiedAt(report));
+        assertNoDataLoss(
+                process + " killed before " + phase + ", write verified after " + elapsed.toMillis() + " ms", result);
         assertThat(report.path("state").asString()).isEqualTo("COMPLETED");
-        return new Timing(killedAt.get(), took);
+        return new Timing(killedAt.get(), elapsed);
     }
 
-    /** Doesn't ask often: the services have better to do then. */
+    /** Polls slowly to leave CPU time for the failover. */
     private void awaitAcknowledged() {
         await("writes are acknowledged again")
-                .atMost(LIMIT)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> List.of("RECOVERING", "STEADY")
                         .contains(database.control().primary().path("phase").asString()));
     }
 
-    /** By the store's clock, which is this machine's. */
+    /** Returns the time by the store's clock, which is this machine's clock. */
     private static Instant verifiedAt(JsonNode report) {
         for (JsonNode phase : report.path("phases")) {
             if (phase.path("name").asString().equals("recover")) {
-                return Instant.parse(phase.path("began").asString());
+                return Instant.parse(phase.path("startedAt").asString());
             }
         }
-        throw new AssertionError("no write was made and read back: " + report);
+        throw new AssertionError("the report has no verified write: " + report);
     }
 
     @Test
-    void writesGoOnForAMinuteWithoutControlPlaneAndStore() throws Exception {
+    void writesContinueForOneMinuteWithoutControlPlaneAndStore() throws Exception {
         String before = database.control().primaryNode();
         List<String> processes = Stream.concat(
-                        suite.supervisor().names().stream().filter(DatabaseInstallationIT::isControl),
-                        Stream.of(SpreadSuite.STORE))
+                        suite.supervisor().names().stream().filter(DatabaseInstallationIT::isControlService),
+                        Stream.of(DistributedSuite.STORE))
                 .toList();
-        LedgerTraffic.Result result = underTraffic(() -> {
+        WriteTraffic.Result result = underTraffic(() -> {
             for (String process : processes) {
                 suite.supervisor().stop(process);
             }
             TimeUnit.SECONDS.sleep(60);
             for (String process : processes.reversed()) {
-                suite.supervisor().restart(process, LIMIT);
+                suite.supervisor().restart(process, TIMEOUT);
             }
         });
 
-        report("no control plane and no store for a minute", result);
+        assertNoDataLoss("no control plane and no store for a minute", result);
         assertThat(database.control().primaryNode()).isEqualTo(before);
-        assertThat(result.longestSilence()).isLessThan(Duration.ofSeconds(2));
+        assertThat(result.longestWriteOutage()).isLessThan(Duration.ofSeconds(2));
     }
 
-    private static boolean isControl(String process) {
+    private static boolean isControlService(String process) {
         return Stream.of(Services.REGION, Services.HEALTH, Services.FAILOVER).anyMatch(process::startsWith);
     }
 
-    private interface Events {
-        void happen() throws Exception;
+    private interface Action {
+        void run() throws Exception;
     }
 
-    private LedgerTraffic.Result underTraffic(Events events) throws Exception {
-        try (LedgerTraffic traffic = new LedgerTraffic(database.target())) {
+    private WriteTraffic.Result underTraffic(Action action) throws Exception {
+        try (WriteTraffic traffic = new WriteTraffic(database.target())) {
             traffic.start();
             TimeUnit.SECONDS.sleep(1);
-            events.happen();
-            database.control().awaitWhole(LIMIT);
+            action.run();
+            database.control().awaitHealthy(TIMEOUT);
             return traffic.finish();
         }
     }
 
-    private static void report(String what, LedgerTraffic.Result result) {
-        System.out.println(what + ": " + result);
+    private static void assertNoDataLoss(String scenario, WriteTraffic.Result result) {
+        System.out.println(scenario + ": " + result);
         assertThat(result.lost()).isEmpty();
         assertThat(result.splitBrain()).isEmpty();
-        assertThat(result.warned()).isZero();
+        assertThat(result.warnings()).isZero();
     }
 
-    /** The process of the replica that keeps the cluster. */
-    private String holder() throws Exception {
+    /** Returns the process name of the replica that owns the cluster. */
+    private String leaseHolderProcess() throws Exception {
         String holder = suite.lease(LEASE).holder();
         return suite.supervisor().names().stream()
                 .filter(process -> process.startsWith(Services.FAILOVER))
                 .filter(process ->
                         holder.contains(" " + suite.supervisor().pid(process).orElseThrow() + " "))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("nobody holds the lease; the last was " + holder));
+                .orElseThrow(
+                        () -> new AssertionError("no running replica holds the lease; the last holder was " + holder));
     }
 }

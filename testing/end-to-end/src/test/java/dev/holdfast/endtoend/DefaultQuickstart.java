@@ -1,7 +1,7 @@
 package dev.holdfast.endtoend;
 
+import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import dev.holdfast.quickstart.data.FileTree;
-import dev.holdfast.platform.store.postgres.FolderInMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class DefaultQuickstart implements ParameterResolver {
 
     private static Shared start() {
         try {
-            Path directory = FolderInMemory.create("holdfast default");
+            Path directory = InMemoryTempDirFactory.create("holdfast default");
             return new Shared(
                     RunningQuickstart.startDefault(directory, RunningQuickstart.freePorts(), "--no-caches"), directory);
         } catch (IOException e) {

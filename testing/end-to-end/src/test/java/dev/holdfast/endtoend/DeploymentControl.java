@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import tools.jackson.databind.JsonNode;
 
-/** Deployments of applications and evacuations of regions, through the control API. */
+/** Runs application deployments and region evacuations through the control API. */
 final class DeploymentControl {
 
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final ControlApi control;
 
@@ -21,7 +21,7 @@ final class DeploymentControl {
         this.control = control;
     }
 
-    /** Begins a deployment, and returns its id. */
+    /** Starts a deployment and returns its ID. */
     String deploy(String application, String release, String rollout) throws IOException, InterruptedException {
         return control.post("/api/v1/deployments", """
                         {"application": "%s", "release": %s, "rollout": %s}""".formatted(application, release, rollout))
@@ -33,19 +33,19 @@ final class DeploymentControl {
         return control.get("/api/v1/deployments/" + id);
     }
 
-    void act(String id, String action) throws IOException, InterruptedException {
+    void sendAction(String id, String action) throws IOException, InterruptedException {
         control.post("/api/v1/deployments/" + id + "/" + action, "{}");
     }
 
     /** Waits until the deployment is in that state, and returns it. */
     JsonNode awaitState(String id, String state) {
-        return awaitThat("/api/v1/deployments/" + id, "state", state);
+        return awaitField("/api/v1/deployments/" + id, "state", state);
     }
 
     void awaitPhase(String id, String region, String phase) {
         await(id + " is " + phase + " in " + region)
-                .atMost(LIMIT)
-                .pollInterval(POLL)
+                .atMost(TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> deployment(id)
                         .path("regions")
@@ -55,7 +55,7 @@ final class DeploymentControl {
                         .equals(phase));
     }
 
-    /** Begins to evacuate the region, and returns the path of that. */
+    /** Starts evacuating the region and returns the evacuation's API path. */
     String evacuate(String region, String plan) throws IOException, InterruptedException {
         return "/api/v1/evacuations/"
                 + control.post("/api/v1/regions/" + region + "/evacuations", "{\"plan\": " + plan + "}")
@@ -63,31 +63,31 @@ final class DeploymentControl {
                         .asString();
     }
 
-    /** Waits until the newest evacuation of the region is in that phase, and returns it. */
+    /** Waits until the region's latest evacuation is in that phase, and returns it. */
     JsonNode awaitEvacuation(String region, String phase) throws IOException, InterruptedException {
-        AtomicReference<String> newest = new AtomicReference<>();
-        await("there is an evacuation of " + region)
-                .atMost(LIMIT)
+        AtomicReference<String> latest = new AtomicReference<>();
+        await("an evacuation of " + region + " exists")
+                .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     control.get("/api/v1/evacuations?region=" + region)
                             .path("items")
-                            .forEach(item -> newest.set(item.path("id").asString()));
-                    return newest.get() != null;
+                            .forEach(item -> latest.set(item.path("id").asString()));
+                    return latest.get() != null;
                 });
-        return awaitThat("/api/v1/evacuations/" + newest.get(), "phase", phase);
+        return awaitField("/api/v1/evacuations/" + latest.get(), "phase", phase);
     }
 
-    /** Waits until what stands at {@code path} has that value in the member; a service may be away meanwhile. */
-    JsonNode awaitThat(String path, String member, String value) {
+    /** Waits until a field of the resource at {@code path} has the value. Tolerates unavailable services. */
+    JsonNode awaitField(String path, String field, String value) {
         AtomicReference<JsonNode> found = new AtomicReference<>();
         await(path + " is " + value)
-                .atMost(LIMIT)
-                .pollInterval(POLL)
+                .atMost(TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
                     found.set(control.get(path));
-                    assertThat(found.get().path(member).asString())
+                    assertThat(found.get().path(field).asString())
                             .as(found.get().toString())
                             .isEqualTo(value);
                 });

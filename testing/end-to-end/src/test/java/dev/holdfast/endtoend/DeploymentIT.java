@@ -19,12 +19,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Releases of the sample node on two hosts, under load. */
+/** Deploys releases of the sample node to two hosts under load. */
 @ExtendWith(SharedQuickstart.class)
 @Tag("system")
 class DeploymentIT {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final String CLUSTER = """
             {"routes": [{"pathPrefix": "/shop"}, {"pathPrefix": "/preview", "nodes": {"release": "newest"}}], "drainTimeout": "10s",
@@ -37,7 +37,7 @@ class DeploymentIT {
     private final DeploymentControl deployments;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private HostAgents hosts;
 
@@ -49,7 +49,7 @@ class DeploymentIT {
 
     @BeforeEach
     void declare() throws Exception {
-        hosts = new HostAgents(quickstart, folder);
+        hosts = new HostAgents(quickstart, directory);
         for (String host : List.of("host-1", "host-2")) {
             control.put(
                     "/api/v1/hosts/" + host, """
@@ -60,16 +60,16 @@ class DeploymentIT {
     }
 
     @AfterEach
-    void clear() throws Exception {
+    void cleanUp() throws Exception {
         control.delete(SHOP);
-        await("all instances have ended").atMost(LIMIT).until(this::noneIsLeft);
+        await("all instances have terminated").atMost(TIMEOUT).until(this::hasNoInstances);
         control.delete("/api/v1/clusters/shop");
         control.delete("/api/v1/hosts/host-1");
         control.delete("/api/v1/hosts/host-2");
         hosts.close();
     }
 
-    private boolean noneIsLeft() throws IOException, InterruptedException {
+    private boolean hasNoInstances() throws IOException, InterruptedException {
         return control.get("/api/v1/hosts")
                 .path("items")
                 .valueStream()
@@ -82,46 +82,46 @@ class DeploymentIT {
 
     private static Set<String> releases(LoadReport report, Instant from) {
         return report.outcomes().stream()
-                .filter(outcome -> !outcome.dueAt().isBefore(from))
+                .filter(outcome -> !outcome.scheduledAt().isBefore(from))
                 .map(outcome -> outcome.servedBy().replaceAll("^shop-(\\d+)-.*", "$1"))
                 .collect(Collectors.toSet());
     }
 
     @Test
-    void releasesReplaceOneAnotherWithoutAnErrorAndABadOneGoesBack() throws Exception {
+    void deploysReleasesWithoutErrorsAndRollsBackBadCanary() throws Exception {
         deployments.awaitState(deploy(hosts.release("1.0", 200), "{}"), "SUCCEEDED");
         try (OpenLoopLoad load =
                 OpenLoopLoad.start(quickstart.gateway() + "/shop").runFor(Duration.ofSeconds(1))) {
             deployments.awaitState(deploy(hosts.release("1.1", 200), "{}"), "SUCCEEDED");
             Instant rolled = Instant.now();
             load.runFor(Duration.ofSeconds(1));
-            assertThat(releases(load.soFar(), rolled)).containsExactly("2");
+            assertThat(releases(load.currentReport(), rolled)).containsExactly("2");
 
             String green = deploy(hosts.release("1.2", 200), """
                     {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "5s",
                                   "steps": [{"share": 0, "hold": "3s"}, {"share": 100, "hold": "0s"}]}}""");
-            await("the new release can be looked at")
-                    .atMost(LIMIT)
+            await("the preview route serves the new release")
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(50))
                     .until(() -> Http.get(quickstart.gateway() + "/preview")
                             .headers()
                             .firstValue("x-served-by")
                             .orElse("")
                             .startsWith("shop-3-"));
-            assertThat(load.soFar().outcomes())
-                    .as("users see it later")
+            assertThat(load.currentReport().outcomes())
+                    .as("user traffic has not reached the new release")
                     .noneMatch(outcome -> outcome.servedBy().startsWith("shop-3-"));
-            deployments.awaitPhase(green, "local", "KEEPING");
+            deployments.awaitPhase(green, "local", "AWAITING_SCALE_DOWN");
             load.runFor(Duration.ofSeconds(1));
-            deployments.act(green, "abort");
+            deployments.sendAction(green, "abort");
             Instant aborted = Instant.now();
             deployments.awaitState(green, "ABORTED");
-            Optional<Instant> lastGreen = load.soFar().outcomes().stream()
+            Optional<Instant> lastGreen = load.currentReport().outcomes().stream()
                     .filter(outcome -> outcome.servedBy().startsWith("shop-3-"))
-                    .map(OpenLoopLoad.Outcome::dueAt)
+                    .map(OpenLoopLoad.Outcome::scheduledAt)
                     .max(Instant::compareTo);
             LoadReport good = load.stop();
-            System.out.println("rolling and blue-green: back after "
+            System.out.println("rolling and blue-green: rolled back after "
                     + Duration.between(aborted, lastGreen.orElseThrow()).toMillis() + " ms; " + good);
             assertThat(good.errors()).isEmpty();
         }
@@ -132,25 +132,25 @@ class DeploymentIT {
                     {"strategy": {"type": "CANARY", "scaleDownDelay": "1s",
                                   "steps": [{"share": 10, "hold": "1m"}, {"share": 100}]}}""");
             JsonNode halted = deployments.awaitState(bad, "HALTED");
-            deployments.awaitPhase(bad, "local", "RETURNED");
+            deployments.awaitPhase(bad, "local", "ROLLED_BACK");
             LoadReport report = load.stop();
             System.out.println("a bad canary: " + halted.path("outcome").asString() + "; " + report);
-            assertThat(halted.path("outcome").asString()).contains("of its answers were errors");
-            // A tenth of the users, for about as long as it takes to notice.
+            assertThat(halted.path("outcome").asString()).contains("of its responses were errors");
+            // A tenth of the requests fail until the errors are detected.
             assertThat(report.errors()).hasSizeLessThan(OpenLoopLoad.RATE);
         }
     }
 
     @Test
-    void aReleaseThatFailsAtItsPreviewNeverGetsToUsers() throws Exception {
+    void releaseThatFailsInPreviewReceivesNoUserTraffic() throws Exception {
         deployments.awaitState(deploy(hosts.release("1.0", 200), "{}"), "SUCCEEDED");
         try (OpenLoopLoad load =
                 OpenLoopLoad.start(quickstart.gateway() + "/shop").runFor(Duration.ofSeconds(1))) {
             String bad = deploy(hosts.release("2.0", 500), """
                     {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "1s", "analysis": {"minRequests": 5},
                                   "steps": [{"share": 0, "hold": "2m"}, {"share": 100}]}}""");
-            await("what the preview answers counts")
-                    .atMost(LIMIT)
+            await("errors on the preview route halt the deployment")
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(50))
                     .until(() -> {
                         Http.get(quickstart.gateway() + "/preview");
@@ -160,9 +160,9 @@ class DeploymentIT {
                                 .asString()
                                 .equals("HALTED");
                     });
-            deployments.awaitPhase(bad, "local", "RETURNED");
+            deployments.awaitPhase(bad, "local", "ROLLED_BACK");
             LoadReport report = load.stop();
-            System.out.println("a release that fails at its preview: " + report);
+            System.out.println("release that fails in preview: " + report);
             assertThat(report.errors()).isEmpty();
         }
     }

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Takes one release of the chart through its life cycle, in a new namespace of the current kubeconfig's cluster that
- * enforces the restricted Pod Security profile. The tests build on one another. See docs/install/testing.md.
+ * enforces the restricted Pod Security profile. The tests build on one another. See docs/guides/testing-installations.md.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,7 +44,7 @@ class HelmInstallIT {
     void createNamespace() throws Exception {
         shell.require(
                 "test -n \"$HOLDFAST_TEST_REGISTRY\" && helm version && kubectl version",
-                "Install helm and kubectl, and set HOLDFAST_TEST_REGISTRY; see docs/install/testing.md");
+                "Install helm and kubectl, and set HOLDFAST_TEST_REGISTRY; see docs/guides/testing-installations.md");
         kubectl("create namespace " + namespace);
         namespaceCreated = true;
         kubectl("label namespace " + namespace + " pod-security.kubernetes.io/enforce=restricted");
@@ -116,9 +116,9 @@ class HelmInstallIT {
 
         installation.underLoad("delete primary", () -> kubectl("delete pod holdfast-pg-" + primary));
 
-        JsonNode report = installation.database().newestReport();
+        JsonNode report = installation.database().latestReport();
         assertThat(report.path("kind").asString()).isEqualTo("SWITCHOVER");
-        assertThat(report.path("former").asString()).isEqualTo(primary);
+        assertThat(report.path("formerPrimary").asString()).isEqualTo(primary);
     }
 
     @Test
@@ -154,7 +154,7 @@ class HelmInstallIT {
     void restartsAndFailsOverWhileTheApiServerIsDown() throws Throwable {
         shell.require(
                 "test -n \"$HOLDFAST_TEST_STOP_API_SERVER\" && test -n \"$HOLDFAST_TEST_START_API_SERVER\"",
-                "Set HOLDFAST_TEST_STOP_API_SERVER and HOLDFAST_TEST_START_API_SERVER; see docs/install/testing.md");
+                "Set HOLDFAST_TEST_STOP_API_SERVER and HOLDFAST_TEST_START_API_SERVER; see docs/guides/testing-installations.md");
         Installation installation = connect();
         String primary = installation.database().primaryNode();
 
@@ -164,7 +164,7 @@ class HelmInstallIT {
             duringOutage("holdfast-pg-" + primary, "sleep 3; kill -KILL -1");
             shell.run("eval \"$HOLDFAST_TEST_STOP_API_SERVER\"");
             try {
-                installation.database().awaitReplaced(primary, TIMEOUT);
+                installation.database().awaitPrimaryReplaced(primary, TIMEOUT);
                 installation.awaitHealthy();
                 assertThat(shell.attempt("kubectl get --raw /readyz --request-timeout 2s")
                                 .status())
@@ -186,7 +186,7 @@ class HelmInstallIT {
     void findsItsDataAfterUninstallAndReinstall() throws Exception {
         Installation first = connect();
         String rows = first.checksum();
-        String failover = first.database().newestReport().path("id").asString();
+        String failover = first.database().latestReport().path("id").asString();
         printLogs();
 
         shell.run("helm uninstall holdfast --wait --cascade foreground");

@@ -23,31 +23,31 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Agents of hosts, each a process of its own, and a server from which they get the sample node as an artifact. */
+/** Runs host agents as separate processes, and a file server from which they download the sample node artifact. */
 final class HostAgents implements AutoCloseable {
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     private final RunningQuickstart quickstart;
-    private final Path folder;
+    private final Path directory;
     private final Path artifact = Services.jar(RunningQuickstart.home(), "quickstart-launcher");
     private final List<Process> agents = new ArrayList<>();
-    private final HttpServer files;
+    private final HttpServer fileServer;
 
-    HostAgents(RunningQuickstart quickstart, Path folder) {
+    HostAgents(RunningQuickstart quickstart, Path directory) {
         this.quickstart = quickstart;
-        this.folder = folder;
-        this.files = SimpleFileServer.createFileServer(
+        this.directory = directory;
+        this.fileServer = SimpleFileServer.createFileServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 artifact.getParent(),
                 SimpleFileServer.OutputLevel.NONE);
-        files.start();
+        fileServer.start();
     }
 
-    /** Starts the agent of a host, and returns the port at which it answers. */
+    /** Starts the agent of a host and returns its port. */
     int start(String host) throws IOException {
         int port = FreePort.find();
-        Path state = Files.createDirectories(folder.resolve(host));
+        Path state = Files.createDirectories(directory.resolve(host));
         Map<String, Object> settings = Map.of(
                 "server.port",
                 port,
@@ -63,17 +63,17 @@ final class HostAgents implements AutoCloseable {
                         "sha256", digest(quickstart.secret(Services.REGION).getBytes(StandardCharsets.UTF_8)),
                         "scopes", List.of("service"))));
         ProcessBuilder agent = new ProcessBuilder(
-                        Jvm.program(),
+                        Jvm.executable(),
                         "-Xmx96m",
                         "-XX:TieredStopAtLevel=1",
                         "-jar",
                         Services.jar(RunningQuickstart.home(), Services.AGENT).toString())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(host + ".log").toFile());
+                .redirectOutput(directory.resolve(host + ".log").toFile());
         agent.environment().put("SPRING_APPLICATION_JSON", JsonMapper.shared().writeValueAsString(settings));
         agents.add(agent.start());
-        await(host + " answers")
-                .atMost(START_LIMIT)
+        await("the agent of " + host + " responds")
+                .atMost(START_TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> Http.get("http://127.0.0.1:" + port + "/actuator/health")
                                 .statusCode()
@@ -81,7 +81,7 @@ final class HostAgents implements AutoCloseable {
         return port;
     }
 
-    /** A release of the sample node that answers everybody with {@code status}, unless that is 200. */
+    /** Returns a release of the sample node that fails every request with {@code status}, unless that is 200. */
     String release(String version, int status) throws IOException {
         return """
                 {"version": "%s", "artifact": {"url": "http://127.0.0.1:%d/%s", "sha256": "%s"},
@@ -89,10 +89,10 @@ final class HostAgents implements AutoCloseable {
                              "dev.holdfast.quickstart.node.SampleNode", "{node}", "{region}", "{port}"],
                  "environment": {"FAULT": "%s"}}""".formatted(
                         version,
-                        files.getAddress().getPort(),
+                        fileServer.getAddress().getPort(),
                         artifact.getFileName(),
                         digest(Files.readAllBytes(artifact)),
-                        Jvm.program(),
+                        Jvm.executable(),
                         status == 200 ? "none" : status);
     }
 
@@ -104,10 +104,10 @@ final class HostAgents implements AutoCloseable {
         }
     }
 
-    /** Their instances have to be ended before, or would outlive them. */
+    /** Stops the agents. Terminate their instances first, because instances outlive their agent. */
     @Override
     public void close() {
-        files.stop(0);
+        fileServer.stop(0);
         agents.forEach(Process::destroy);
         try {
             for (Process agent : agents) {

@@ -43,22 +43,22 @@ record Installation(String gateway, ControlApi control, InetSocketAddress listen
                     assertThat(query("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"))
                             .isEqualTo("2");
                 });
-        database().awaitWhole(TIMEOUT);
+        database().awaitHealthy(TIMEOUT);
     }
 
     /** Runs the action under HTTP and SQL load, and asserts that no GET failed and no acknowledged row is lost. */
     void underLoad(String name, Executable action) throws Throwable {
         awaitHealthy();
         database().acknowledgeFailovers();
-        try (LedgerTraffic writers =
-                        new LedgerTraffic(new LedgerTraffic.Target(listener, Map.of(), password), WRITE_INTERVAL);
+        try (WriteTraffic writers =
+                        new WriteTraffic(new WriteTraffic.Target(listener, Map.of(), password), WRITE_INTERVAL);
                 OpenLoopLoad load = OpenLoopLoad.start(gateway, REQUESTS_PER_SECOND)) {
             writers.start();
             load.runFor(Duration.ofSeconds(2));
             action.execute();
             awaitHealthy();
             LoadReport requests = load.runFor(Duration.ofSeconds(1)).stop();
-            LedgerTraffic.Result rows = writers.finish();
+            WriteTraffic.Result rows = writers.finish();
             System.out.println(name + ": " + requests + "; " + rows);
             assertThat(requests.errors()).isEmpty();
             assertThat(rows.lost()).isEmpty();

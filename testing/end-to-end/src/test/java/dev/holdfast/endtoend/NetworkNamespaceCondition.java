@@ -5,19 +5,19 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Skips tests where the system lets nobody make networks, but not where {@code CI=true}: there they run, and fail. */
+/** Skips tests if network namespaces cannot be created. With {@code CI=true}, they run and fail instead. */
 final class NetworkNamespaceCondition implements ExecutionCondition {
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         if ("true".equals(System.getenv("CI"))) {
-            return ConditionEvaluationResult.enabled("CI leaves no test out");
+            return ConditionEvaluationResult.enabled("CI never skips tests");
         }
-        Optional<String> obstacle = NetworkNamespace.obstacle();
-        if (obstacle.isEmpty()) {
-            return ConditionEvaluationResult.enabled("networks can be cut");
+        Optional<String> reason = NetworkNamespace.unavailableReason();
+        if (reason.isEmpty()) {
+            return ConditionEvaluationResult.enabled("network namespaces are available");
         }
-        System.out.println("SKIPPED " + context.getDisplayName() + ": " + obstacle.get());
-        return ConditionEvaluationResult.disabled(obstacle.get());
+        System.out.println("SKIPPED " + context.getDisplayName() + ": " + reason.get());
+        return ConditionEvaluationResult.disabled(reason.get());
     }
 }

@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("system")
 class NodeChangesIT {
 
-    private static final Duration OPERATION_LIMIT = Duration.ofMinutes(3);
+    private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(3);
 
     private final RunningQuickstart quickstart;
     private final ControlApi control;
@@ -37,16 +37,16 @@ class NodeChangesIT {
     }
 
     @Test
-    void drainingANodeLetsItsRequestsEndAndGivesItNoNewOnes() throws Exception {
+    void drainCompletesInFlightRequestsAndRoutesNoNewOnes() throws Exception {
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(1))) {
-            CompletableFuture<?>[] slow = slowAnswers();
+            CompletableFuture<?>[] slow = sendSlowRequests();
             load.runFor(Duration.ofMillis(500));
-            Instant ordered = Instant.now();
+            Instant requestedAt = Instant.now();
             String operation =
                     control.post("/api/v1/nodes/node-2/drain").path("id").asString();
-            await("node-2 is out of rotation").until(() -> !control.inRotation("node-2"));
+            await("node-2 is out of rotation").until(() -> !control.isInRotation("node-2"));
             Instant out = Instant.now();
-            JsonNode ended = awaitOperation(operation);
+            JsonNode finished = awaitOperation(operation);
             Instant drained = Instant.now();
             String enabling =
                     control.post("/api/v1/nodes/node-2/enable").path("id").asString();
@@ -54,57 +54,57 @@ class NodeChangesIT {
             load.runFor(Duration.ofSeconds(2));
             LoadReport report = load.stop();
             System.out.println("drain: out of rotation after "
-                    + Duration.between(ordered, out).toMillis() + " ms, drained after "
-                    + Duration.between(ordered, drained).toMillis() + " ms; " + report);
-            for (CompletableFuture<?> answer : slow) {
-                assertThat(answer.get(20, TimeUnit.SECONDS)).asString().contains("node-", "ends after");
+                    + Duration.between(requestedAt, out).toMillis() + " ms, drained after "
+                    + Duration.between(requestedAt, drained).toMillis() + " ms; " + report);
+            for (CompletableFuture<?> response : slow) {
+                assertThat(response.get(20, TimeUnit.SECONDS)).asString().contains("node-", "ends after");
             }
-            assertThat(ended.path("state").asString()).isEqualTo("SUCCEEDED");
+            assertThat(finished.path("state").asString()).isEqualTo("SUCCEEDED");
             assertThat(enabled.path("state").asString()).isEqualTo("SUCCEEDED");
             assertThat(report.errors()).isEmpty();
-            assertThat(report.servedBy("node-2", out, drained)).isZero();
+            assertThat(report.countServedBy("node-2", out, drained)).isZero();
         }
     }
 
     @Test
-    void aNodeIsAddedAndRemovedWithoutAnError() throws Exception {
+    void addsAndRemovesNodeWithoutErrors() throws Exception {
         SampleNode added = new SampleNode("node-5", "a", 0);
         added.start();
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(1))) {
             control.put("/api/v1/nodes/node-5", """
                     {"cluster": "sample", "region": "local", "zone": "a", "address": "127.0.0.1:%d"}""".formatted(added.port()));
-            await("node-5 takes traffic").atMost(Duration.ofSeconds(30)).until(() -> control.inRotation("node-5"));
+            await("node-5 is in rotation").atMost(Duration.ofSeconds(30)).until(() -> control.isInRotation("node-5"));
             Instant in = Instant.now();
             load.runFor(Duration.ofSeconds(2));
             Instant removed = Instant.now();
             control.delete("/api/v1/nodes/node-5");
-            await("node-5 is out of the table")
+            await("node-5 is removed from the routing table")
                     .until(() -> !control.gatewayNode("node-5").path("inTable").asBoolean());
             Instant out = Instant.now();
             load.runFor(Duration.ofSeconds(2));
             LoadReport report = load.stop();
             System.out.println("add and remove: " + report);
             assertThat(report.errors()).isEmpty();
-            assertThat(report.servedBy("node-5", in, removed)).isPositive();
-            assertThat(report.servedBy("node-5", out, Instant.MAX)).isZero();
+            assertThat(report.countServedBy("node-5", in, removed)).isPositive();
+            assertThat(report.countServedBy("node-5", out, Instant.MAX)).isZero();
         } finally {
             added.stop();
         }
     }
 
     @Test
-    void aRollingRestartOfAllFourNodesFailsNoRequest() throws Exception {
+    void rollingRestartOfAllNodesFailsNoRequest() throws Exception {
         Map<String, Long> before = quickstart.processes();
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(1))) {
             String operation = control.post("/api/v1/clusters/sample/rolling-restart")
                     .path("id")
                     .asString();
-            JsonNode ended = awaitOperation(operation);
+            JsonNode finished = awaitOperation(operation);
             load.runFor(Duration.ofSeconds(2));
             LoadReport report = load.stop();
             System.out.println("rolling restart: " + report);
-            assertThat(ended.path("state").asString())
-                    .describedAs(ended.toPrettyString())
+            assertThat(finished.path("state").asString())
+                    .describedAs(finished.toPrettyString())
                     .isEqualTo("SUCCEEDED");
             assertThat(report.errors()).isEmpty();
             for (String node : SampleNodes.names()) {
@@ -113,8 +113,8 @@ class NodeChangesIT {
         }
     }
 
-    /** Answers that take three seconds, enough of them that each node is at one of them. */
-    private CompletableFuture<?>[] slowAnswers() {
+    /** Sends enough three-second requests that every node has one in flight. */
+    private CompletableFuture<?>[] sendSlowRequests() {
         HttpRequest request = HttpRequest.newBuilder(URI.create(quickstart.gateway() + "/slow?ms=3000"))
                 .timeout(Duration.ofSeconds(20))
                 .build();
@@ -125,8 +125,8 @@ class NodeChangesIT {
     }
 
     private JsonNode awaitOperation(String id) {
-        await("operation " + id + " ends")
-                .atMost(OPERATION_LIMIT)
+        await("operation " + id + " finishes")
+                .atMost(OPERATION_TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .until(() ->
                         control.get("/api/v1/operations/" + id).path("endedAt").isString());

@@ -19,26 +19,26 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 class NodeFailureIT {
 
-    /** What the sample cluster declares: fall 3 × interval 500 ms + timeout 300 ms. */
+    /** From the sample cluster's declaration: fall 3 × interval 500 ms + timeout 300 ms. */
     private static final Duration VERDICT_BOUND = Duration.ofMillis(1800);
 
     private static final Duration TABLE_BOUND = Duration.ofMillis(500);
 
     /**
-     * The tests share the machine with all that they run, and with its neighbours, who may spoil some measurements: so there are
-     * several. Another node each time, for one that keeps failing has to prove itself for longer.
+     * Other load on the machine can distort a measurement, so there are several. Each uses a different node, because a
+     * node that fails repeatedly needs a longer recovery period.
      */
     private static final List<String> KILLED = List.of("node-1", "node-2", "node-3");
 
     private static final List<String> FROZEN = List.of("node-2", "node-4");
 
-    /** Long enough to be out of rotation for most of it; {@code -Dholdfast.freeze=60} makes it a minute. */
+    /** Long enough that the node is out of rotation for most of it. Override with {@code -Dholdfast.freeze=60}. */
     private static final Duration FREEZE = Duration.ofSeconds(Integer.getInteger("holdfast.freeze", 15));
 
-    /** What a busy machine may add before nobody may have been served by a frozen node any more. */
-    private static final Duration NOISE = Duration.ofSeconds(2);
+    /** Extra time that a busy machine may need before a frozen node serves no more requests. */
+    private static final Duration SCHEDULING_MARGIN = Duration.ofSeconds(2);
 
-    private static final Duration OUT_OF_ROTATION = Duration.ofSeconds(2);
+    private static final Duration EJECTION_BOUND = Duration.ofSeconds(2);
 
     private final RunningQuickstart quickstart;
     private final ControlApi control;
@@ -54,46 +54,47 @@ class NodeFailureIT {
         List<Duration> tables = new ArrayList<>();
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(3))) {
             for (String node : KILLED) {
-                long before = control.revision();
+                long before = control.latestRevision();
                 quickstart.kill(node);
                 Instant killed = Instant.now();
                 Instant outOfTable = awaitOutOfTable(node);
                 load.runFor(Duration.ofSeconds(2));
-                Instant verdict = verdictAfter(before, node);
+                Instant verdict = verdictTimeAfter(before, node);
                 verdicts.add(Duration.between(killed, verdict));
                 tables.add(Duration.between(verdict, outOfTable));
-                assertThat(load.soFar().servedBy(node, killed.plusMillis(50), Instant.MAX))
+                assertThat(load.currentReport().countServedBy(node, killed.plusMillis(50), Instant.MAX))
                         .isZero();
-                quickstart.bringBack(node);
+                quickstart.startProcess(node);
                 awaitInRotation(node);
             }
             LoadReport report = load.stop();
-            System.out.println("killed " + KILLED.size() + " times: verdict after " + figures(verdicts)
-                    + ", in the gateway's table " + figures(tables) + " later; " + report);
+            System.out.println("killed " + KILLED.size() + " times: verdict after " + formatMillis(verdicts)
+                    + ", in the gateway's table " + formatMillis(tables) + " later; " + report);
             assertThat(report.errors()).isEmpty();
         }
-        assertBound(verdicts, VERDICT_BOUND);
-        assertBound(tables, TABLE_BOUND);
+        assertFastestWithin(verdicts, VERDICT_BOUND);
+        assertFastestWithin(tables, TABLE_BOUND);
     }
 
     @Test
     void freezingOneOfFourNodesFailsAtMostOneRequestInAThousand() throws Exception {
-        List<Duration> outs = new ArrayList<>();
+        List<Duration> ejectionTimes = new ArrayList<>();
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(3))) {
-            outs.add(freezeFor(FREEZE, FROZEN.getFirst(), load));
-            LoadReport first = load.soFar();
-            assertThat(first.errorShare()).isLessThanOrEqualTo(0.001);
+            ejectionTimes.add(freezeFor(FREEZE, FROZEN.getFirst(), load));
+            LoadReport first = load.currentReport();
+            assertThat(first.errorRate()).isLessThanOrEqualTo(0.001);
             awaitInRotation(FROZEN.getFirst());
-            outs.add(freezeFor(Duration.ofSeconds(5), FROZEN.getLast(), load));
+            ejectionTimes.add(freezeFor(Duration.ofSeconds(5), FROZEN.getLast(), load));
             LoadReport report = load.stop();
-            System.out.println("frozen " + FROZEN.size() + " times: out of rotation after " + figures(outs)
-                    + "; in the first " + FREEZE.toSeconds() + " s " + first + "; in all " + report);
-            assertThat(report.errorShare()).isLessThanOrEqualTo(0.001);
+            System.out.println(
+                    "frozen " + FROZEN.size() + " times: out of rotation after " + formatMillis(ejectionTimes)
+                            + "; first " + FREEZE.toSeconds() + " s: " + first + "; total: " + report);
+            assertThat(report.errorRate()).isLessThanOrEqualTo(0.001);
         }
-        assertBound(outs, OUT_OF_ROTATION);
+        assertFastestWithin(ejectionTimes, EJECTION_BOUND);
     }
 
-    /** Returns after how long the node was out of rotation. */
+    /** Returns how long it took until the node was out of rotation. */
     private Duration freezeFor(Duration duration, String node, OpenLoopLoad load)
             throws IOException, InterruptedException {
         quickstart.freeze(node);
@@ -103,43 +104,44 @@ class NodeFailureIT {
         Instant thawed = Instant.now();
         quickstart.thaw(node);
         load.runFor(Duration.ofSeconds(1));
-        assertThat(load.soFar().servedBy(node, frozen.plus(OUT_OF_ROTATION).plus(NOISE), thawed))
+        assertThat(load.currentReport()
+                        .countServedBy(node, frozen.plus(EJECTION_BOUND).plus(SCHEDULING_MARGIN), thawed))
                 .isZero();
         return Duration.between(frozen, out);
     }
 
     @Test
-    void aNodeThatPassesItsChecksButAnswers503IsOutAfterFiveFailures() throws Exception {
+    void ejectsHealthyNodeAfterFive503Responses() throws Exception {
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(2))) {
             Http.post(quickstart.node("node-3") + "/faults?status=503");
             awaitOutOfRotation("node-3");
             load.runFor(Duration.ofSeconds(3));
-            long answered503 = faultyAnswers("node-3");
+            long responses503 = faultyResponses("node-3");
             String health = control.node("node-3").path("health").asString();
             LoadReport report = load.stop();
-            System.out.println("answering 503: out after " + answered503 + " such answers; " + report);
-            assertThat(answered503).isBetween(5L, 5 + inFlightAtOnce());
+            System.out.println("node returning 503: ejected after " + responses503 + " such responses; " + report);
+            assertThat(responses503).isBetween(5L, 5 + maxInFlight());
             assertThat(health).isEqualTo("HEALTHY");
             assertThat(report.errors()).isEmpty();
         }
     }
 
-    /** Requests that were already on their way when the fifth failure came back. */
-    private static long inFlightAtOnce() {
+    /** Returns how many requests can already be in flight when the fifth failure arrives. */
+    private static long maxInFlight() {
         return 10;
     }
 
-    /** The best one shows what Holdfast does; the others, what the machine does besides. All of them are printed. */
-    private static void assertBound(List<Duration> measured, Duration bound) {
+    /** Checks the fastest measurement, because the others include noise from the machine. All of them are printed. */
+    private static void assertFastestWithin(List<Duration> measured, Duration bound) {
         assertThat(Collections.min(measured)).isLessThanOrEqualTo(bound);
     }
 
-    private static String figures(List<Duration> measured) {
+    private static String formatMillis(List<Duration> measured) {
         return measured.stream().sorted().map(Duration::toMillis).toList() + " ms";
     }
 
     private Instant awaitOutOfTable(String node) {
-        await(node + " is out of the gateway's table")
+        await(node + " is removed from the routing table")
                 .atMost(Duration.ofSeconds(20))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(10))
@@ -148,30 +150,30 @@ class NodeFailureIT {
     }
 
     private Instant awaitOutOfRotation(String node) {
-        await(node + " gets no requests")
+        await(node + " is out of rotation")
                 .atMost(Duration.ofSeconds(20))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(10))
-                .until(() -> !control.inRotation(node));
+                .until(() -> !control.isInRotation(node));
         return Instant.now();
     }
 
     private void awaitInRotation(String node) {
-        await(node + " is back in rotation").atMost(Duration.ofMinutes(1)).until(() -> control.inRotation(node));
+        await(node + " is back in rotation").atMost(Duration.ofMinutes(1)).until(() -> control.isInRotation(node));
     }
 
-    /** When the verdict was committed, by the store's clock, which is this machine's. */
-    private Instant verdictAfter(long revision, String node) throws IOException, InterruptedException {
+    /** Returns when the verdict was committed, by the store's clock, which is this machine's clock. */
+    private Instant verdictTimeAfter(long revision, String node) throws IOException, InterruptedException {
         List<JsonNode> verdicts = control.eventsAfter(revision, "NODE_BECAME_UNHEALTHY");
         assertThat(verdicts).hasSize(1);
         assertThat(verdicts.getFirst().path("node").asString()).isEqualTo(node);
         return Instant.parse(verdicts.getFirst().path("at").asString());
     }
 
-    private long faultyAnswers(String node) throws IOException, InterruptedException {
+    private long faultyResponses(String node) throws IOException, InterruptedException {
         return JsonMapper.shared()
                 .readTree(Http.get(quickstart.node(node) + "/faults").body())
-                .path("faultyAnswers")
+                .path("faultyResponses")
                 .asLong();
     }
 }

@@ -16,7 +16,7 @@ class ObserverLossIT {
 
     private static final String TRANSITIONS = "NODE_BECAME_.*|NODE_HEALTH_.*";
 
-    private static final Duration UNKNOWN_LIMIT = Duration.ofSeconds(60);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(60);
 
     private final RunningQuickstart quickstart;
     private final ControlApi control;
@@ -29,45 +29,45 @@ class ObserverLossIT {
     @Test
     void losingOneOfThreeObserversChangesNoVerdict() throws Exception {
         awaitStatus("HEALTHY");
-        long before = control.revision();
+        long before = control.latestRevision();
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
             quickstart.freeze("health-service-3");
             load.runFor(Duration.ofSeconds(15));
             quickstart.thaw("health-service-3");
             load.runFor(Duration.ofSeconds(5));
             LoadReport report = load.stop();
-            System.out.println("one observer frozen and woken: " + report);
+            System.out.println("one observer frozen and thawed: " + report);
             assertThat(report.errors()).isEmpty();
             assertThat(control.eventsAfter(before, TRANSITIONS)).isEmpty();
         }
     }
 
     @Test
-    void losingTwoOfThreeObserversMakesVerdictsUnknownAndLeavesRoutingAlone() throws Exception {
+    void losingTwoOfThreeObserversMakesVerdictsUnknownWithoutChangingRouting() throws Exception {
         awaitStatus("HEALTHY");
-        long before = control.revision();
+        long before = control.latestRevision();
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart)) {
-            quickstart.takeDown("health-service-2");
-            quickstart.takeDown("health-service-3");
+            quickstart.stopProcess("health-service-2");
+            quickstart.stopProcess("health-service-3");
             awaitStatus("UNKNOWN");
             load.runFor(Duration.ofSeconds(3));
             for (String node : SampleNodes.names()) {
-                assertThat(control.inRotation(node)).isTrue();
+                assertThat(control.isInRotation(node)).isTrue();
             }
-            quickstart.bringBack("health-service-2");
-            quickstart.bringBack("health-service-3");
+            quickstart.startProcess("health-service-2");
+            quickstart.startProcess("health-service-3");
             awaitStatus("HEALTHY");
             LoadReport report = load.stop();
-            System.out.println("two observers gone: " + report);
+            System.out.println("two observers stopped: " + report);
             assertThat(report.errors()).isEmpty();
-            assertThat(report.answers().keySet()).containsExactlyElementsOf(SampleNodes.names());
+            assertThat(report.responsesByNode().keySet()).containsExactlyElementsOf(SampleNodes.names());
             assertThat(control.eventsAfter(before, "NODE_BECAME_UNHEALTHY")).isEmpty();
         }
     }
 
     private void awaitStatus(String status) {
         await("every node's health is " + status)
-                .atMost(UNKNOWN_LIMIT)
+                .atMost(STATUS_TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {

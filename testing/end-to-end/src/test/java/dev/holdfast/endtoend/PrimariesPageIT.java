@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import dev.holdfast.endtoend.PretendedControlPort.Asked;
+import dev.holdfast.endtoend.FakeControlPort.RecordedRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +19,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the status page shows of primaries, and lets operators do about them. The services are pretended. */
+/** Tests the status page's view of primaries and its operator actions against a fake API. */
 @ExtendWith(ChromiumCondition.class)
 class PrimariesPageIT {
 
     private static final String STEADY = """
-            "phase": "STEADY", "promise": "it takes writes", "claimed": {"required": 1, "standbys": ["pg-3", "pg-2"]}""";
+            "phase": "STEADY", "phaseDescription": "it takes writes", "guaranteed": {"required": 1, "standbys": ["pg-3", "pg-2"]}""";
 
     private static final String SWITCHOVER = "/api/v1/clusters/orders/switchover";
 
@@ -32,9 +32,9 @@ class PrimariesPageIT {
 
     private static @Nullable Chromium chromium;
 
-    private final PretendedControlPort control = new PretendedControlPort(status(3, STEADY, ""));
+    private final FakeControlPort control = new FakeControlPort(status(3, STEADY, ""));
     private final Page page = browser().newPage();
-    private final List<String> complaints = new ArrayList<>();
+    private final List<String> consoleErrors = new ArrayList<>();
 
     @BeforeAll
     static void startBrowser() {
@@ -50,7 +50,7 @@ class PrimariesPageIT {
 
     private static Chromium browser() {
         if (chromium == null) {
-            throw new IllegalStateException("the browser is started before all tests");
+            throw new IllegalStateException("the browser has not been started");
         }
         return chromium;
     }
@@ -59,16 +59,16 @@ class PrimariesPageIT {
     void open() {
         page.onConsoleMessage(message -> {
             if (Set.of("error", "warning").contains(message.type())) {
-                complaints.add(message.text());
+                consoleErrors.add(message.text());
             }
         });
-        page.onPageError(complaints::add);
-        control.answer("/api/v1/journal?limit=25", 200, "{\"items\": []}");
-        control.answer("/api/v1/failovers?limit=100", 200, """
+        page.onPageError(consoleErrors::add);
+        control.respond("/api/v1/journal?limit=25", 200, "{\"items\": []}");
+        control.respond("/api/v1/failovers?limit=100", 200, """
                 {"items": [{"id": "orders-3", "cluster": "orders", "state": "COMPLETED", "kind": "AUTOMATIC_FAILOVER",
-                  "former": "pg-2", "primary": "pg-1", "startedAt": "2026-01-01T10:00:00Z", "outage": "PT2.345678S",
-                  "loss": "no acknowledged write"}]}""");
-        control.answer(READINESS, 200, """
+                  "formerPrimary": "pg-2", "primary": "pg-1", "startedAt": "2026-01-01T10:00:00Z", "outage": "PT2.345678S",
+                  "dataLossSummary": "no acknowledged write"}]}""");
+        control.respond(READINESS, 200, """
                 {"summary": "If pg-1 failed now, pg-2 would be promoted.", "conditions": []}""");
         page.navigate(control.address() + "#token=some-token");
     }
@@ -80,16 +80,18 @@ class PrimariesPageIT {
     }
 
     /**
-     * @param primary more members of the primary
-     * @param everywhere more members of the status, each with a comma after it
+     * Builds a status document.
+     *
+     * @param primary additional fields of the primary
+     * @param statusFields additional top-level fields, each followed by a comma
      */
-    private static String status(long epoch, String primary, String everywhere) {
+    private static String status(long epoch, String primary, String statusFields) {
         return """
-                {"tableRevision": 7, "storeInContact": true, %s "regions": [], "clusters": [
+                {"tableRevision": 7, "storeReachable": true, %s "regions": [], "clusters": [
                   {"id": "orders", "nodes": 3, "healthy": 3, "takingTraffic": 3, "panic": false,
-                   "primary": {"epoch": %d, "primary": "pg-1", "since": "2026-01-01T10:00:00Z", "openLosses": [],
+                   "primary": {"epoch": %d, "primary": "pg-1", "since": "2026-01-01T10:00:00Z", "pendingDataLossChecks": [],
                                "durabilityRisks": [], %s},
-                   "members": [%s, %s, %s]}]}""".formatted(everywhere, epoch, primary, node(1), node(2), node(3));
+                   "members": [%s, %s, %s]}]}""".formatted(statusFields, epoch, primary, node(1), node(2), node(3));
     }
 
     private static String node(int number) {
@@ -113,81 +115,81 @@ class PrimariesPageIT {
     }
 
     @Test
-    void showsWhoHoldsEveryWriteAndWhatFailoversCost() {
+    void showsSynchronousStandbysAndFailoverHistory() {
         assertThat(cluster()).containsText("pg-1 is primary in epoch 3");
         assertThat(cluster()).containsText("Every acknowledged write is also on at least 1 of pg-2, pg-3.");
         assertThat(cluster()).containsText("Automatic failover from pg-2 to pg-1");
-        assertThat(cluster()).containsText("no writes for 2.3 s · lost: no acknowledged write");
-        assertThat(complaints).isEmpty();
+        assertThat(cluster()).containsText("write outage: 2.3 s · data loss: no acknowledged write");
+        assertThat(consoleErrors).isEmpty();
     }
 
     @Test
     void showsFailoverReadinessAsItChanges() {
         assertThat(cluster()).containsText("If pg-1 failed now, pg-2 would be promoted.");
 
-        control.answer(READINESS, 200, """
+        control.respond(READINESS, 200, """
                 {"summary": "If pg-1 failed now, writes would not resume automatically.", "conditions": [
                   {"type": "TOO_FEW_STANDBYS", "blocking": true, "reason": "pg-3 is unreachable",
                    "remedy": "Restore a standby."}]}""");
 
         cluster().getByText("pg-3 is unreachable. Restore a standby.").waitFor();
         assertThat(cluster()).containsText("writes would not resume automatically");
-        assertThat(complaints).isEmpty();
+        assertThat(consoleErrors).isEmpty();
     }
 
     @Test
-    void showsInWhosePlaceSparesTakeTrafficAndWhatKeepsOthersFromIt() throws IOException {
-        control.answer("/api/v1/failovers?limit=100", 200, """
+    void showsActiveAndBlockedSpares() throws IOException {
+        control.respond("/api/v1/failovers?limit=100", 200, """
                 {"items": [{"id": "web-1", "cluster": "web", "state": "COMPLETED", "kind": "SPARE_ACTIVATION",
-                  "former": "web-1", "primary": "web-4", "startedAt": "2026-01-01T10:00:00Z"}]}""");
-        control.show("""
-                {"tableRevision": 8, "storeInContact": true, "regions": [], "clusters": [
+                  "formerPrimary": "web-1", "primary": "web-4", "startedAt": "2026-01-01T10:00:00Z"}]}""");
+        control.publishStatus("""
+                {"tableRevision": 8, "storeReachable": true, "regions": [], "clusters": [
                   {"id": "web", "nodes": 5, "healthy": 3, "takingTraffic": 2, "panic": false, "members": [],
-                   "spares": {"epoch": 2, "lacking": 1,
-                     "active": [{"spare": "web-4", "lost": "web-1", "since": "2026-01-01T10:00:00Z"}],
-                     "called": [{"spare": "web-5", "lost": "web-2", "step": "FENCING", "blocked": "FENCE of web-2: 503"}]}}]}""");
+                   "spares": {"epoch": 2, "shortfall": 1,
+                     "active": [{"spare": "web-4", "replacedNode": "web-1", "since": "2026-01-01T10:00:00Z"}],
+                     "activating": [{"spare": "web-5", "replacedNode": "web-2", "step": "FENCING", "blocked": "FENCE of web-2: 503"}]}}]}""");
 
         Locator web = page.getByRole(AriaRole.ARTICLE, new Page.GetByRoleOptions().setName("web"));
-        assertThat(web).containsText("web-4 takes traffic in place of web-1 since");
+        assertThat(web).containsText("web-4 has been active in place of web-1 since");
         assertThat(web)
-                .containsText("web-5 is called in place of web-2, and can't take traffic yet: FENCE of web-2: 503.");
+                .containsText("web-5 is being activated in place of web-2, but is blocked: FENCE of web-2: 503.");
         assertThat(web).containsText("Spare web-4 in place of web-1");
-        assertThat(page.locator("#notices")).containsText("The cluster web lacks nodes");
-        assertThat(complaints).isEmpty();
+        assertThat(page.locator("#notices")).containsText("Cluster web has too few nodes");
+        assertThat(consoleErrors).isEmpty();
     }
 
     @Test
-    void showsWhyNothingIsDoneAndWhatToDo() throws IOException {
-        control.show(
-                status(
-                        3,
-                        """
-                "phase": "BLOCKED", "promise": "the reason stands beside it", "claimed": {"required": 0, "standbys": []},
+    void showsBlockedReasonAndRemedy() throws IOException {
+        control.publishStatus(status(
+                3,
+                """
+                "phase": "BLOCKED", "phaseDescription": "the failover is blocked", "guaranteed": {"required": 0, "standbys": []},
                 "blocked": {"code": "FLAPPING", "reason": "3 failovers in an hour", "remedy": "Find out why."},
                 "paused": {"by": "ann", "reason": "new switch", "since": "2026-01-01T10:00:00Z"},
                 "scheduled": {"at": "2026-03-01T03:00:00Z", "from": "pg-1", "by": "bob", "reason": "kernel"}""",
-                        "\"pausedEverywhere\": {\"by\": \"eve\", \"reason\": \"storm\", \"since\": \"2026-01-01T10:00:00Z\"},"));
+                "\"globalPause\": {\"by\": \"eve\", \"reason\": \"storm\", \"since\": \"2026-01-01T10:00:00Z\"},"));
 
-        assertThat(cluster()).containsText("Not replaced: 3 failovers in an hour (FLAPPING). Find out why.");
-        assertThat(cluster()).containsText("Automatic failover is paused here by ann");
+        assertThat(cluster()).containsText("Failover blocked: 3 failovers in an hour (FLAPPING). Find out why.");
+        assertThat(cluster()).containsText("Automatic failover is paused for this cluster by ann");
         assertThat(cluster()).containsText("Switchover from pg-1 to the best standby");
-        assertThat(page.locator("#notices")).containsText("Automatic failover is paused in every cluster by eve");
-        assertThat(page.locator("#notices")).containsText("The primary of orders may be lost and is not replaced.");
-        for (String action : List.of("Let failovers go on", "Resume failover", "Cancel the switchover")) {
+        assertThat(page.locator("#notices")).containsText("Automatic failover is paused for all clusters by eve");
+        assertThat(page.locator("#notices"))
+                .containsText("The primary of orders may be down, and failover is blocked.");
+        for (String action : List.of("Acknowledge flapping", "Resume failover", "Cancel switchover")) {
             assertThat(button(action + ", orders")).isVisible();
         }
-        assertThat(complaints).isEmpty();
+        assertThat(consoleErrors).isEmpty();
     }
 
     @Test
-    void handsThePrimaryOverByKeyboardOnceItHasSaidWhatWillHappen() {
-        control.answer(SWITCHOVER + "?dryRun=true", 200, "{\"epoch\": 4}");
-        control.answer(SWITCHOVER, 202, "{\"epoch\": 4}");
+    void switchesOverByKeyboardAfterDryRunPreview() {
+        control.respond(SWITCHOVER + "?dryRun=true", 200, "{\"epoch\": 4}");
+        control.respond(SWITCHOVER, 202, "{\"epoch\": 4}");
         button("Switch over, orders").focus();
         page.keyboard().press("Enter");
 
-        assertThat(dialog()).containsText("pg-1 is stopped in good order");
-        assertThat(dialog()).containsText("Possible now: epoch 4 would begin at once.");
+        assertThat(dialog()).containsText("pg-1 is shut down cleanly");
+        assertThat(dialog()).containsText("Dry run passed: epoch 4 would start immediately.");
         assertThat(page.getByLabel("New primary")).isFocused();
         page.getByLabel("New primary").selectOption("pg-3");
         page.getByLabel("Reason (optional)").fill("kernel update");
@@ -195,48 +197,49 @@ class PrimariesPageIT {
 
         assertThat(dialog()).isHidden();
         assertThat(button("Switch over, orders")).isFocused();
-        Asked order = control.asked().getLast();
-        assertThat(order.target()).isEqualTo(SWITCHOVER);
-        assertThat(order.body()).isEqualTo("""
+        RecordedRequest switchoverRequest = control.requests().getLast();
+        assertThat(switchoverRequest.target()).isEqualTo(SWITCHOVER);
+        assertThat(switchoverRequest.body()).isEqualTo("""
                 {"target":"pg-3","reason":"kernel update","epoch":3}""");
-        assertThat(order.key()).hasSize(32);
-        assertThat(control.asked())
-                .filteredOn(asked -> asked.target().equals(SWITCHOVER))
+        assertThat(switchoverRequest.key()).hasSize(32);
+        assertThat(control.requests())
+                .filteredOn(request -> request.target().equals(SWITCHOVER))
                 .hasSize(1);
-        assertThat(complaints).isEmpty();
+        assertThat(consoleErrors).isEmpty();
     }
 
     @Test
-    void tellsWhyARequestIsRefusedAndAsksAnewWithAnotherKey() {
-        control.answer(SWITCHOVER + "?dryRun=true", 200, "{\"epoch\": 4}");
-        control.answer(SWITCHOVER, 409, "{\"detail\": \"pg-2 and pg-3 don't answer.\", \"refusal\": \"NO_CANDIDATE\"}");
+    void showsRejectionAndRetriesWithNewIdempotencyKey() {
+        control.respond(SWITCHOVER + "?dryRun=true", 200, "{\"epoch\": 4}");
+        control.respond(
+                SWITCHOVER, 409, "{\"detail\": \"pg-2 and pg-3 are unreachable.\", \"rejection\": \"NO_CANDIDATE\"}");
         button("Switch over, orders").click();
         button("Switch over").click();
-        assertThat(dialog().getByRole(AriaRole.ALERT)).hasText("pg-2 and pg-3 don't answer.");
+        assertThat(dialog().getByRole(AriaRole.ALERT)).hasText("pg-2 and pg-3 are unreachable.");
 
-        control.answer(SWITCHOVER, 202, "{\"epoch\": 4}");
+        control.respond(SWITCHOVER, 202, "{\"epoch\": 4}");
         button("Switch over").click();
         assertThat(dialog()).isHidden();
-        assertThat(control.asked().stream()
-                        .filter(asked -> asked.target().equals(SWITCHOVER))
-                        .map(Asked::key)
+        assertThat(control.requests().stream()
+                        .filter(request -> request.target().equals(SWITCHOVER))
+                        .map(RecordedRequest::key)
                         .distinct())
                 .hasSize(2);
     }
 
     @Test
-    void saysBeforehandThatATokenMayOnlyLook() {
+    void showsMissingScopeBeforeSubmitting() {
         String pause = "/api/v1/clusters/orders/failover/pause";
-        control.answer(
+        control.respond(
                 pause + "?dryRun=true",
                 403,
-                "{\"detail\": \"POST " + pause + " needs a token with the scope operate.\"}");
+                "{\"detail\": \"POST " + pause + " requires a token with the operate scope.\"}");
         button("Pause failover, orders").click();
-        assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("needs a token with the scope operate");
+        assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("requires a token with the operate scope");
 
         button("Pause failover").click();
         assertThat(dialog()).isVisible();
-        assertThat(control.asked()).extracting(Asked::target).containsOnly(pause + "?dryRun=true");
+        assertThat(control.requests()).extracting(RecordedRequest::target).containsOnly(pause + "?dryRun=true");
         page.keyboard().press("Escape");
         assertThat(dialog()).isHidden();
         assertThat(button("Pause failover, orders")).isFocused();

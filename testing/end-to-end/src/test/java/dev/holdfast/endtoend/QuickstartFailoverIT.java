@@ -51,7 +51,7 @@ class QuickstartFailoverIT {
             awaitResponses(load, "node-2");
             assertThat(load.stop().errors()).isEmpty();
         } finally {
-            quickstart.bringBack("node-1");
+            quickstart.startProcess("node-1");
         }
         awaitBothNodesInRotation();
     }
@@ -59,43 +59,43 @@ class QuickstartFailoverIT {
     @Test
     void killingThePrimaryLosesNoAcknowledgedRow() throws Exception {
         DatabaseControl database = quickstart.databaseControl();
-        database.awaitWhole(TIMEOUT);
-        String former = database.primaryNode();
-        LedgerTraffic.Result result;
-        try (LedgerTraffic traffic = new LedgerTraffic(quickstart.database())) {
+        database.awaitHealthy(TIMEOUT);
+        String formerPrimary = database.primaryNode();
+        WriteTraffic.Result result;
+        try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
             traffic.start();
             awaitWrites(traffic);
 
-            quickstart.databaseNode(former).killPostmaster();
+            quickstart.databaseNode(formerPrimary).killPostmaster();
 
-            database.awaitReplaced(former, TIMEOUT);
+            database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
             awaitWrites(traffic);
-            database.awaitWhole(TIMEOUT);
+            database.awaitHealthy(TIMEOUT);
             result = traffic.finish();
         }
         assertThat(result.lost()).isEmpty();
         assertThat(result.splitBrain()).isEmpty();
-        JsonNode report = database.newestReport();
+        JsonNode report = database.latestReport();
         assertThat(report.path("kind").asString()).isEqualTo("AUTOMATIC_FAILOVER");
         assertThat(report.path("state").asString()).isEqualTo("COMPLETED");
-        assertThat(report.path("former").asString()).isEqualTo(former);
+        assertThat(report.path("formerPrimary").asString()).isEqualTo(formerPrimary);
     }
 
     private void awaitBothNodesInRotation() {
         ControlApi control = quickstart.control();
         await("both nodes are in rotation")
                 .atMost(TIMEOUT)
-                .until(() -> control.inRotation("node-1") && control.inRotation("node-2"));
+                .until(() -> control.isInRotation("node-1") && control.isInRotation("node-2"));
     }
 
     private static void awaitResponses(OpenLoopLoad load, String node) {
         Instant from = Instant.now();
         await(node + " serves requests")
                 .atMost(TIMEOUT)
-                .until(() -> load.soFar().servedBy(node, from, Instant.MAX) >= 200);
+                .until(() -> load.currentReport().countServedBy(node, from, Instant.MAX) >= 200);
     }
 
-    private static void awaitWrites(LedgerTraffic traffic) {
+    private static void awaitWrites(WriteTraffic traffic) {
         int before = traffic.acknowledgedRows();
         await("writes are acknowledged").atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() >= before + 200);
     }

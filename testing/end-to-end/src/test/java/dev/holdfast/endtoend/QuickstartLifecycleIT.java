@@ -3,8 +3,8 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import dev.holdfast.quickstart.port.Ports;
-import dev.holdfast.platform.store.postgres.FolderInMemory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,11 +20,11 @@ import tools.jackson.databind.JsonNode;
 class QuickstartLifecycleIT {
 
     @Test
-    void stopsWithoutLeavingAProcessAndFindsItsDataAgain(@TempDir(factory = FolderInMemory.class) Path folder)
+    void stopsAllProcessesAndRetainsDataAcrossRestart(@TempDir(factory = InMemoryTempDirFactory.class) Path directory)
             throws Exception {
         Ports ports = RunningQuickstart.freePorts();
         String token;
-        try (RunningQuickstart first = RunningQuickstart.start(folder.resolve("the data"), ports, "--no-database")) {
+        try (RunningQuickstart first = RunningQuickstart.start(directory.resolve("the data"), ports, "--no-database")) {
             token = first.token();
             assertThat(first.processes())
                     .containsOnlyKeys(
@@ -44,15 +44,15 @@ class QuickstartLifecycleIT {
             assertThat(running)
                     .extracting(ProcessHandle::pid)
                     .containsAll(first.processes().values());
-            // A frozen process can't hear the request to end.
+            // A frozen process cannot handle the termination signal.
             first.freeze("node-4");
-            RunningQuickstart.signal("INT", first.launcher().pid()); // As Ctrl-C does.
+            RunningQuickstart.signal("INT", first.launcher().pid()); // Same as Ctrl-C.
             assertThat(first.launcher().waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(first.launcher().exitValue()).isZero();
             assertThat(running).noneMatch(ProcessHandle::isAlive);
             assertThat(first.processes()).isEmpty();
         }
-        try (RunningQuickstart second = RunningQuickstart.start(folder.resolve("the data"), ports)) {
+        try (RunningQuickstart second = RunningQuickstart.start(directory.resolve("the data"), ports)) {
             assertThat(second.token()).isEqualTo(token);
             assertThat(second.control()
                             .get("/api/v1/regions/elsewhere")
@@ -61,42 +61,42 @@ class QuickstartLifecycleIT {
                             .asString())
                     .isEqualTo("z");
             assertThat(second.processes()).containsKeys("db-1", "db-2", "db-3", "ledger");
-            tryTheThings(second);
+            runSuggestedCommands(second);
             List<ProcessHandle> running = second.launcher().descendants().toList();
             second.launcher().destroyForcibly().waitFor();
-            await("nothing outlives a killed launcher for long")
+            await("all processes exit after the launcher is killed")
                     .atMost(Duration.ofSeconds(30))
                     .until(() -> running.stream().noneMatch(ProcessHandle::isAlive));
         }
     }
 
-    /** Runs the lines that the quickstart prints for people to paste into a terminal. */
-    private static void tryTheThings(RunningQuickstart quickstart) throws Exception {
-        List<String> lines = quickstart.thingsToTry();
+    /** Runs the commands that the quickstart prints for users to paste into a terminal. */
+    private static void runSuggestedCommands(RunningQuickstart quickstart) throws Exception {
+        List<String> lines = quickstart.suggestedCommands();
         assertThat(lines).hasSize(10);
-        String watching = lines.get(0);
-        assertThat(watching).startsWith("while sleep 0.2; do ").endsWith("; done");
-        assertThat(shell(watching.replace("while sleep 0.2", "for time in 1 2 3")))
+        String watchCommand = lines.get(0);
+        assertThat(watchCommand).startsWith("while sleep 0.2; do ").endsWith("; done");
+        assertThat(shell(watchCommand.replace("while sleep 0.2", "for time in 1 2 3")))
                 .contains("node-");
 
         shell(lines.get(1));
-        await("the answer says why the node is out")
+        await("the response shows that the node is unhealthy")
                 .atMost(Duration.ofSeconds(20))
                 .until(() -> shell(lines.get(2)).contains("UNHEALTHY"));
         shell(lines.get(3));
-        await("the node is back")
+        await("the node is back in rotation")
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> quickstart.control().inRotation("node-1"));
+                .until(() -> quickstart.control().isInRotation("node-1"));
 
-        await("the restart begins")
+        await("the rolling restart starts")
                 .atMost(Duration.ofSeconds(20))
                 .until(() -> shell(lines.get(4)).contains("ROLLING_RESTART"));
-        await("all four are restarted")
+        await("all four nodes are restarted")
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> shell(lines.get(5)).contains("SUCCEEDED"));
 
         shell(lines.get(6).replace("tail -f", "test -f"));
-        await("the primary is handed over")
+        await("the switchover starts")
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> shell(lines.get(7)).contains("SWITCHOVER"));
         awaitCompleted(quickstart, "SWITCHOVER");
@@ -106,18 +106,20 @@ class QuickstartLifecycleIT {
         awaitCompleted(quickstart, "AUTOMATIC_FAILOVER");
     }
 
-    /** Earlier ones may stand in the list, too. */
+    /** Checks only the latest report, because the list may contain earlier ones. */
     private static void awaitCompleted(RunningQuickstart quickstart, String kind) {
-        await("the newest is a completed " + kind).atMost(Duration.ofMinutes(1)).until(() -> {
-            JsonNode newest = quickstart
-                    .control()
-                    .get("/api/v1/failovers?limit=1")
-                    .path("items")
-                    .path(0);
-            return newest.path("kind").asString().equals(kind)
-                    && newest.path("state").asString().equals("COMPLETED")
-                    && newest.path("loss").asString().equals("no acknowledged write");
-        });
+        await("the latest report is a completed " + kind)
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> {
+                    JsonNode latest = quickstart
+                            .control()
+                            .get("/api/v1/failovers?limit=1")
+                            .path("items")
+                            .path(0);
+                    return latest.path("kind").asString().equals(kind)
+                            && latest.path("state").asString().equals("COMPLETED")
+                            && latest.path("dataLossSummary").asString().equals("no acknowledged write");
+                });
     }
 
     private static String shell(String line) throws IOException, InterruptedException {
@@ -125,7 +127,7 @@ class QuickstartLifecycleIT {
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(line + " says " + output).isZero();
+        assertThat(process.waitFor()).as(line + " printed " + output).isZero();
         return output;
     }
 }

@@ -81,11 +81,11 @@ class ReadinessIT {
     void journalsLostRedundancyAndRestoresWritesOnRequest() throws Exception {
         awaitReady();
         List<String> standbys = standbys();
-        quickstart.takeDown(standbys.getFirst());
+        quickstart.stopProcess(standbys.getFirst());
         awaitCondition("NO_STANDBY_AFTER_FAILOVER");
         await().until(() -> journal("READINESS_CHANGED").contains("NO_STANDBY_AFTER_FAILOVER"));
 
-        quickstart.takeDown(standbys.getLast());
+        quickstart.stopProcess(standbys.getLast());
         awaitCondition("TOO_FEW_STANDBYS");
         quickstart.control().post(DatabaseControl.CLUSTER + "/failover/degrade", "{\"reason\": \"both are gone\"}");
         awaitWrite();
@@ -93,7 +93,7 @@ class ReadinessIT {
         assertThat(readiness().path("dataLoss").asString()).isEqualTo("UNKNOWN");
 
         for (String standby : standbys) {
-            quickstart.bringBack(standby);
+            quickstart.startProcess(standby);
         }
         awaitReady();
         assertThat(readiness().path("dataLoss").asString()).isEqualTo("NONE");
@@ -101,7 +101,7 @@ class ReadinessIT {
 
     @Test
     void failsOverAndDegradesBesideDelayedStandby() throws Exception {
-        String former = database.primaryNode();
+        String formerPrimary = database.primaryNode();
         String delayed = standbys().getLast();
         Installation direct =
                 at(Objects.requireNonNull(quickstart.database().servers().get(delayed))
@@ -109,20 +109,21 @@ class ReadinessIT {
         setApplyDelay(direct, "1h");
         awaitCondition("STANDBY_DELAYED");
         awaitCondition("NO_STANDBY_AFTER_FAILOVER");
-        await().until(() -> database.primary().path("claimed").path("standbys").size() == 1);
+        await().until(() ->
+                database.primary().path("guaranteed").path("standbys").size() == 1);
 
         declare("{\"failover\": {\"onStandbyLoss\": \"DEGRADE\"}}");
         assertThat(readiness().path("status").asString()).isEqualTo("AT_RISK");
         awaitWrite();
-        quickstart.takeDown(former);
-        database.awaitReplaced(former, TIMEOUT);
+        quickstart.stopProcess(formerPrimary);
+        database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
         awaitWrite();
         assertThat(database.primaryNode()).isNotEqualTo(delayed);
         assertThat(journal("DURABILITY_DEGRADED")).contains("onStandbyLoss is DEGRADE");
 
         declare("{\"failover\": {\"onStandbyLoss\": \"WAIT\"}}");
         setApplyDelay(direct, "0");
-        quickstart.bringBack(former);
+        quickstart.startProcess(formerPrimary);
         awaitReady();
     }
 

@@ -14,20 +14,20 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Two replicas of region-service, one of them the quickstart's, that die in turn. */
+/** Two replicas of region-service that are killed in turn. One of them belongs to the quickstart. */
 final class RegionReplicas implements AutoCloseable {
 
     private static final String PROCESS = "region-service";
 
     private static final String SETTINGS = "SPRING_APPLICATION_JSON";
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final RunningQuickstart quickstart;
     private final List<Integer> ports;
     private final ProcessBuilder command;
     private Process second;
-    private int deaths;
+    private int killCount;
 
     private RegionReplicas(RunningQuickstart quickstart, List<Integer> ports, ProcessBuilder command)
             throws IOException {
@@ -37,14 +37,14 @@ final class RegionReplicas implements AutoCloseable {
         this.second = command.start();
     }
 
-    /** Starts another one with the settings that the quickstart has given to its own. */
+    /** Starts a second replica with the settings of the quickstart's replica. */
     static RegionReplicas start(RunningQuickstart quickstart, Path log, int port) throws IOException {
         Path first = Path.of("/proc", quickstart.pid(PROCESS).orElseThrow().toString());
-        ProcessBuilder command = new ProcessBuilder(strings(first.resolve("cmdline")))
+        ProcessBuilder command = new ProcessBuilder(readNulSeparated(first.resolve("cmdline")))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         Map<String, String> environment = new LinkedHashMap<>();
-        for (String variable : strings(first.resolve("environ"))) {
+        for (String variable : readNulSeparated(first.resolve("environ"))) {
             String[] parts = variable.split("=", 2);
             environment.put(parts[0], parts[1]);
         }
@@ -56,18 +56,18 @@ final class RegionReplicas implements AutoCloseable {
         return new RegionReplicas(quickstart, List.of(firstPort, port), command);
     }
 
-    private static List<String> strings(Path file) throws IOException {
+    private static List<String> readNulSeparated(Path file) throws IOException {
         return List.of(Files.readString(file).split("\0"));
     }
 
-    /** What either of them says of the path. */
+    /** Gets the path from whichever replica responds. */
     JsonNode get(String path) {
-        return await("a replica answers")
-                .atMost(LIMIT)
+        return await("a replica responds")
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .until(
                         () -> ports.stream().map(port -> get(port, path)).toList(),
-                        answers -> answers.stream().anyMatch(JsonNode::isObject))
+                        responses -> responses.stream().anyMatch(JsonNode::isObject))
                 .stream()
                 .filter(JsonNode::isObject)
                 .findFirst()
@@ -78,19 +78,21 @@ final class RegionReplicas implements AutoCloseable {
         try {
             return new ControlApi("http://127.0.0.1:" + port, quickstart.token()).get(path);
         } catch (IOException e) {
-            return JsonMapper.shared().missingNode(); // It has been killed.
+            return JsonMapper.shared().missingNode(); // The replica was killed.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
     }
 
-    /** Kills the one that was spared last, whose work is up to the other then, or to whichever is back first. */
+    /**
+     * Kills the replica that was not killed last time. The other one takes over its work, or whichever restarts first.
+     */
     void killNext() throws IOException, InterruptedException {
-        if (deaths++ % 2 == 0) {
-            // It is started again by itself, sooner or later.
-            await("the quickstart's own is there to be killed")
-                    .atMost(LIMIT)
+        if (killCount++ % 2 == 0) {
+            // The quickstart restarts it eventually.
+            await("the quickstart's replica is running and can be killed")
+                    .atMost(TIMEOUT)
                     .until(() -> quickstart
                             .pid(PROCESS)
                             .flatMap(ProcessHandle::of)
@@ -102,24 +104,24 @@ final class RegionReplicas implements AutoCloseable {
         }
     }
 
-    int deaths() {
-        return deaths;
+    int killCount() {
+        return killCount;
     }
 
-    /** Leaves the quickstart's own, once that runs again. */
+    /** Stops the second replica once the quickstart's replica is running again. */
     @Override
     public void close() {
         try {
-            await("the quickstart's own answers")
-                    .atMost(LIMIT)
+            await("the quickstart's replica responds")
+                    .atMost(TIMEOUT)
                     .until(() ->
                             get(ports.getFirst(), "/actuator/health/readiness").isObject());
         } finally {
-            endSecond();
+            stopSecond();
         }
     }
 
-    private void endSecond() {
+    private void stopSecond() {
         second.destroy();
         try {
             if (!second.waitFor(20, TimeUnit.SECONDS)) {

@@ -3,7 +3,7 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.platform.store.postgres.FolderInMemory;
+import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Releases and evacuations over two regions, under load at the global gateway. */
+/** Tests deployments and evacuations across two regions, with load on the global gateway. */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RegionalDeploymentIT {
 
     private static final List<String> REGIONS = List.of("east", "west");
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration WARM_UP_TIMEOUT = Duration.ofMinutes(5);
 
@@ -38,15 +38,15 @@ class RegionalDeploymentIT {
             {"strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "%s",
                           "steps": [{"share": 0, "hold": "1s"}, {"share": 100, "hold": "0s"}]}}""";
 
-    private Path folder;
+    private Path directory;
     private RunningQuickstart quickstart;
     private ControlApi control;
     private DeploymentControl deployments;
 
     @BeforeAll
-    void start(@TempDir(factory = FolderInMemory.class) Path given) throws Exception {
-        folder = given;
-        quickstart = RunningQuickstart.startTwoRegions(folder.resolve("data"), "--no-database");
+    void start(@TempDir(factory = InMemoryTempDirFactory.class) Path tempDirectory) throws Exception {
+        directory = tempDirectory;
+        quickstart = RunningQuickstart.startTwoRegions(directory.resolve("data"), "--no-database");
         control = quickstart.control();
         deployments = new DeploymentControl(control);
         await("the gateways keep up with the load").atMost(WARM_UP_TIMEOUT).until(this::keepsUpWithLoad);
@@ -72,23 +72,23 @@ class RegionalDeploymentIT {
     }
 
     @BeforeEach
-    void awaitWhole() throws Exception {
+    void awaitHealthy() throws Exception {
         for (String region : REGIONS) {
             control.put("/api/v1/routing-controls/" + region, "{\"state\": \"ON\"}");
         }
-        await("no evacuation goes on")
-                .atMost(LIMIT)
+        await("no evacuation is in progress")
+                .atMost(TIMEOUT)
                 .until(() -> control.get("/api/v1/evacuations")
                         .path("items")
                         .valueStream()
                         .allMatch(evacuation ->
                                 evacuation.path("phase").asString().equals("ENDED")));
         await("two nodes serve in each region")
-                .atMost(LIMIT)
-                .until(() -> serving().equals(List.of("east", "east", "west", "west")));
+                .atMost(TIMEOUT)
+                .until(() -> servingRegions().equals(List.of("east", "east", "west", "west")));
     }
 
-    private List<String> serving() throws IOException, InterruptedException {
+    private List<String> servingRegions() throws IOException, InterruptedException {
         return control.get("/api/v1/clusters/sample")
                 .path("nodes")
                 .valueStream()
@@ -98,7 +98,7 @@ class RegionalDeploymentIT {
                 .toList();
     }
 
-    /** What the quickstart runs, as another version. */
+    /** Returns the quickstart's release with a different version. */
     private ObjectNode release(String version) throws IOException, InterruptedException {
         ObjectNode release =
                 (ObjectNode) control.get("/api/v1/deployments/sample-1").path("release");
@@ -113,12 +113,12 @@ class RegionalDeploymentIT {
         return deployment.substring(deployment.lastIndexOf('-') + 1);
     }
 
-    private static boolean isOf(OpenLoopLoad.Outcome outcome, String deployment) {
+    private static boolean isServedBy(OpenLoopLoad.Outcome outcome, String deployment) {
         return outcome.servedBy().startsWith("sample-" + number(deployment) + "-");
     }
 
     @Test
-    void everyStrategyReplacesAReleaseInTwoRegionsWithoutAnError() throws Exception {
+    void deploysWithEveryStrategyInTwoRegionsWithoutErrors() throws Exception {
         try (OpenLoopLoad load = startLightLoad()) {
             deployments.awaitState(
                     deploy("rolling", "{\"waves\": [[\"east\"], [\"west\"]], \"bakeTime\": \"1s\"}"), "SUCCEEDED");
@@ -127,37 +127,37 @@ class RegionalDeploymentIT {
                     {"strategy": {"type": "CANARY", "scaleDownDelay": "1s",
                                   "steps": [{"share": 20, "hold": "3s"}, {"share": 100, "hold": "1s"}]}}"""), "SUCCEEDED");
 
-            String aborted = deploy("regretted", BLUE_GREEN.formatted("8s"));
+            String aborted = deploy("aborted", BLUE_GREEN.formatted("8s"));
             for (String region : REGIONS) {
-                deployments.awaitPhase(aborted, region, "KEEPING");
+                deployments.awaitPhase(aborted, region, "AWAITING_SCALE_DOWN");
             }
             load.runFor(Duration.ofSeconds(1));
-            Instant regretted = Instant.now();
-            deployments.act(aborted, "abort");
+            Instant abortedAt = Instant.now();
+            deployments.sendAction(aborted, "abort");
             JsonNode once = deployments.deployment(aborted).path("regions");
             load.runFor(Duration.ofSeconds(2));
-            deployments.act(aborted, "abort");
+            deployments.sendAction(aborted, "abort");
             JsonNode twice = deployments.deployment(aborted).path("regions");
             for (String region : REGIONS) {
                 assertThat(twice.path(region).path("since"))
-                        .as("the delay goes on")
+                        .as("a second abort does not restart the delay")
                         .isEqualTo(once.path(region).path("since"));
             }
             deployments.awaitState(aborted, "ABORTED");
-            assertThat(Duration.between(regretted, Instant.now())).isGreaterThan(Duration.ofSeconds(8));
+            assertThat(Duration.between(abortedAt, Instant.now())).isGreaterThan(Duration.ofSeconds(8));
 
             LoadReport report = load.stop();
             System.out.println("rolling, blue-green, canary and an abort over two regions: " + report);
             assertThat(report.errors()).isEmpty();
             assertThat(report.outcomes())
-                    .as("it goes back within a second")
-                    .noneMatch(
-                            outcome -> isOf(outcome, aborted) && outcome.dueAt().isAfter(regretted.plusSeconds(1)));
+                    .as("traffic is rolled back within a second")
+                    .noneMatch(outcome -> isServedBy(outcome, aborted)
+                            && outcome.scheduledAt().isAfter(abortedAt.plusSeconds(1)));
         }
     }
 
     @Test
-    void aReleaseThatNeverGetsWellIsStoppedInTheFirstWaveAndNobodySeesIt() throws Exception {
+    void haltsUnhealthyReleaseInFirstWaveWithoutErrors() throws Exception {
         try (OpenLoopLoad load = startLightLoad()) {
             ObjectNode release = release("bad");
             release.putArray("command").add("sleep").add("1000");
@@ -165,7 +165,7 @@ class RegionalDeploymentIT {
                     {"waves": [["east"], ["west"]], "bakeTime": "1s", "progressDeadline": "10s",
                      "strategy": {"type": "BLUE_GREEN", "scaleDownDelay": "1s"}}""");
             deployments.awaitState(bad, "HALTED");
-            deployments.awaitPhase(bad, "east", "RETURNED");
+            deployments.awaitPhase(bad, "east", "ROLLED_BACK");
             assertThat(deployments
                             .deployment(bad)
                             .path("regions")
@@ -173,17 +173,17 @@ class RegionalDeploymentIT {
                             .path("phase")
                             .asString())
                     .isEqualTo("WAITING");
-            deployments.act(bad, "abort");
+            deployments.sendAction(bad, "abort");
             JsonNode ended = deployments.awaitState(bad, "FAILED");
             LoadReport report = load.stop();
-            System.out.println(
-                    "a release that never gets well: " + ended.path("outcome").asString() + "; " + report);
+            System.out.println("release that never becomes healthy: "
+                    + ended.path("outcome").asString() + "; " + report);
             assertThat(report.errors()).isEmpty();
         }
     }
 
     @Test
-    void aCanaryThatAnswersWithErrorsReachesNoMoreUsersThanItsShareAndNoOtherRegion() throws Exception {
+    void limitsFailingCanaryToItsTrafficShareAndRegion() throws Exception {
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(1))) {
             ObjectNode release = release("faulty");
             release.withObjectProperty("environment").put("FAULT", "500");
@@ -192,96 +192,96 @@ class RegionalDeploymentIT {
                      "strategy": {"type": "CANARY", "scaleDownDelay": "1s",
                                   "steps": [{"share": 10, "hold": "1m"}, {"share": 100}]}}""");
             deployments.awaitState(faulty, "HALTED");
-            deployments.awaitPhase(faulty, "east", "RETURNED");
+            deployments.awaitPhase(faulty, "east", "ROLLED_BACK");
             JsonNode west = deployments.deployment(faulty).path("regions").path("west");
-            deployments.act(faulty, "abort");
+            deployments.sendAction(faulty, "abort");
             deployments.awaitState(faulty, "FAILED");
             LoadReport report = load.stop();
-            System.out.println("a canary that answers with errors: " + report);
+            System.out.println("canary that returns errors: " + report);
             assertThat(west.path("phase").asString()).isEqualTo("WAITING");
             List<Instant> errors = report.errors().stream()
-                    .map(OpenLoopLoad.Outcome::dueAt)
+                    .map(OpenLoopLoad.Outcome::scheduledAt)
                     .sorted()
                     .toList();
             assertThat(errors).isNotEmpty();
-            long meanwhile = report.outcomes().stream()
-                    .filter(outcome -> !outcome.dueAt().isBefore(errors.getFirst())
-                            && !outcome.dueAt().isAfter(errors.getLast()))
+            long requestsDuringErrors = report.outcomes().stream()
+                    .filter(outcome -> !outcome.scheduledAt().isBefore(errors.getFirst())
+                            && !outcome.scheduledAt().isAfter(errors.getLast()))
                     .count();
-            assertThat(errors).hasSizeLessThanOrEqualTo(Math.toIntExact(meanwhile / 10 + 1));
+            assertThat(errors).hasSizeLessThanOrEqualTo(Math.toIntExact(requestsDuringErrors / 10 + 1));
         }
     }
 
     @Test
-    void whoCarriesADeploymentOutMayDieAtEachStepAndNothingIsDoneTwice() throws Exception {
-        long before = control.revision();
+    void resumesDeploymentWithoutDuplicatesWhenReplicaIsKilledAtEachStep() throws Exception {
+        long before = control.latestRevision();
         try (OpenLoopLoad load = startLightLoad()) {
             String deployment = deploy("resumed", """
                     {"strategy": {"type": "CANARY", "scaleDownDelay": "4s",
                                   "steps": [{"share": 25, "hold": "4s"}, {"share": 50, "hold": "4s"}, {"share": 100, "hold": "4s"}]}}""");
-            int deaths = killAtEachStep("/api/v1/deployments/" + deployment, "state", "SUCCEEDED");
+            int kills = killAtEachStep("/api/v1/deployments/" + deployment, "state", "SUCCEEDED");
             LoadReport report = load.stop();
-            System.out.println("region-service killed " + deaths + " times during a deployment: " + report);
-            assertThat(deaths).isGreaterThan(3);
+            System.out.println("region-service killed " + kills + " times during a deployment: " + report);
+            assertThat(kills).isGreaterThan(3);
             assertThat(report.errors()).isEmpty();
-            Set<String> made = new HashSet<>();
+            Set<String> created = new HashSet<>();
             control.eventsAfter(before, "DEPLOYMENT_.*|INSTANCES_CHANGED")
                     .forEach(event -> event.path("evidence").propertyNames().stream()
                             .filter(name -> name.startsWith("instance.sample-" + number(deployment) + "-"))
-                            .forEach(made::add));
-            assertThat(made).as("instances that were ever made").hasSize(4);
+                            .forEach(created::add));
+            assertThat(created).as("instances created in total").hasSize(4);
             assertThat(control.eventsAfter(before, "DEPLOYMENT_SUCCEEDED")).hasSize(1);
         }
     }
 
     @Test
-    void whoCarriesAnEvacuationOutMayDieAtEachStage() throws Exception {
-        long before = control.revision();
+    void resumesEvacuationWhenReplicaIsKilledAtEachStage() throws Exception {
+        long before = control.latestRevision();
         try (OpenLoopLoad load = startLightLoad()) {
             String evacuation = deployments.evacuate("west", "{\"stages\": [25, 50, 100], \"hold\": \"4s\"}");
-            int deaths = killAtEachStep(evacuation, "phase", "AWAY");
-            control.post(evacuation + "/return", "{}");
-            deaths += killAtEachStep(evacuation, "phase", "ENDED");
+            int kills = killAtEachStep(evacuation, "phase", "EVACUATED");
+            control.post(evacuation + "/failback", "{}");
+            kills += killAtEachStep(evacuation, "phase", "ENDED");
             LoadReport report = load.stop();
-            System.out.println("region-service killed " + deaths + " times during an evacuation: " + report);
-            assertThat(deaths).isGreaterThan(3);
+            System.out.println("region-service killed " + kills + " times during an evacuation: " + report);
+            assertThat(kills).isGreaterThan(3);
             assertThat(report.errors()).isEmpty();
             assertThat(control.eventsAfter(before, "EVACUATION_STARTED")).hasSize(1);
         }
     }
 
     /**
-     * Kills the replica of region-service that may have the work whenever what stands at {@code path} has changed, until {@code member}
-     * has that value. Returns how often.
+     * Kills a region-service replica each time the resource at {@code path} changes, until {@code field} has the final
+     * value. Returns the number of kills.
      */
-    private int killAtEachStep(String path, String member, String last) throws Exception {
-        String seen = "";
-        long end = System.nanoTime() + LIMIT.multipliedBy(2).toNanos();
+    private int killAtEachStep(String path, String field, String finalValue) throws Exception {
+        String lastVersion = "";
+        long end = System.nanoTime() + TIMEOUT.multipliedBy(2).toNanos();
         try (RegionReplicas replicas =
-                RegionReplicas.start(quickstart, folder.resolve("second-replica.log"), FreePort.find())) {
+                RegionReplicas.start(quickstart, directory.resolve("second-replica.log"), FreePort.find())) {
             while (System.nanoTime() - end < 0) {
-                JsonNode stands = replicas.get(path);
-                if (stands.path(member).asString().equals(last)) {
-                    return replicas.deaths();
+                JsonNode resource = replicas.get(path);
+                if (resource.path(field).asString().equals(finalValue)) {
+                    return replicas.killCount();
                 }
-                String version = stands.path("version").asString();
-                if (!version.equals(seen)) {
-                    seen = version;
+                String version = resource.path("version").asString();
+                if (!version.equals(lastVersion)) {
+                    lastVersion = version;
                     replicas.killNext();
                 }
             }
         }
-        throw new AssertionError(path + " never became " + last + ": " + control.get(path));
+        throw new AssertionError(path + " never became " + finalValue + ": " + control.get(path));
     }
 
     @Test
-    void theReceivingRegionIsNeverAskedForMoreThanItCanTake() throws Exception {
-        // Two nodes can take 340 a second, and 300 are more than 85 % of that.
+    void evacuationWaitsForCapacityInReceivingRegion() throws Exception {
+        // Two nodes can serve 340 requests per second, and 300 is more than 85 % of that.
         control.patch("/api/v1/clusters/sample", "{\"limits\": {\"nodeRate\": 170}}");
         try (OpenLoopLoad load = OpenLoopLoad.start(quickstart).runFor(Duration.ofSeconds(10))) {
             String evacuation = deployments.evacuate("west", "{\"stages\": [50, 100], \"hold\": \"1s\"}");
-            await("it waits for capacity")
-                    .atMost(LIMIT)
+            await("the evacuation waits for capacity")
+                    .atMost(TIMEOUT)
                     .until(() ->
                             control.get(evacuation).path("status").asString().contains("capacity"));
             load.runFor(Duration.ofSeconds(3));
@@ -290,7 +290,7 @@ class RegionalDeploymentIT {
             control.put(
                     "/api/v1/applications/sample",
                     "{\"regions\": {\"east\": {\"nodes\": 3}, \"west\": {\"nodes\": 2}}}");
-            deployments.awaitThat(evacuation, "phase", "AWAY");
+            deployments.awaitField(evacuation, "phase", "EVACUATED");
             LoadReport report = load.stop();
             System.out.println("an evacuation that had to wait for capacity: " + report);
             assertThat(report.errors()).isEmpty();
@@ -304,32 +304,32 @@ class RegionalDeploymentIT {
     }
 
     @Test
-    void aRegionThatFailsOnItsWayBackReturnsByStagesWhenItHasBeenWellForLongEnough() throws Exception {
+    void resumesInterruptedFailbackAfterStabilizationWindow() throws Exception {
         String evacuation = deployments.evacuate(
                 "west", "{\"stages\": [50, 100], \"hold\": \"4s\", \"stabilizationWindow\": \"15s\"}");
-        deployments.awaitThat(evacuation, "phase", "AWAY");
-        control.post(evacuation + "/return", "{}");
+        deployments.awaitField(evacuation, "phase", "EVACUATED");
+        control.post(evacuation + "/failback", "{}");
         quickstart.killRegion("west");
-        deployments.awaitThat(evacuation, "cause", "FAILURE");
-        deployments.awaitEvacuation("west", "AWAY");
-        quickstart.bringRegionBack("west");
+        deployments.awaitField(evacuation, "cause", "FAILURE");
+        deployments.awaitEvacuation("west", "EVACUATED");
+        quickstart.startRegion("west");
         try (OpenLoopLoad load = startLightLoad()) {
-            AtomicReference<String> fitSince = new AtomicReference<>("");
-            await("it comes back")
-                    .atMost(LIMIT)
+            AtomicReference<String> healthySince = new AtomicReference<>("");
+            await("the failback starts")
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(200))
                     .until(() -> {
-                        JsonNode stands = control.get(evacuation);
-                        stands.path("fitSince").asStringOpt().ifPresent(fitSince::set);
-                        return stands.path("phase").asString().equals("RETURNING");
+                        JsonNode resource = control.get(evacuation);
+                        resource.path("healthySince").asStringOpt().ifPresent(healthySince::set);
+                        return resource.path("phase").asString().equals("FAILING_BACK");
                     });
-            Instant returning =
+            Instant failbackStartedAt =
                     Instant.parse(control.get(evacuation).path("since").asString());
-            assertThat(Duration.between(Instant.parse(fitSince.get()), returning))
+            assertThat(Duration.between(Instant.parse(healthySince.get()), failbackStartedAt))
                     .isGreaterThanOrEqualTo(Duration.ofSeconds(15));
             deployments.awaitEvacuation("west", "ENDED");
             LoadReport report = load.stop();
-            System.out.println("a region comes back by itself: " + report);
+            System.out.println("automatic failback: " + report);
             assertThat(report.errors()).isEmpty();
         }
     }

@@ -3,7 +3,7 @@ package dev.holdfast.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.endtoend.SpreadSuite.HeldLease;
+import dev.holdfast.endtoend.DistributedSuite.HeldLease;
 import dev.holdfast.quickstart.service.Services;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,69 +13,69 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Work that one replica has begun and another ends: the first is frozen, and so can't even say that it is gone. */
+/** Verifies that one replica completes the work of another that is frozen and therefore cannot release its lease. */
 @Tag("system")
-@ExtendWith({NetworkNamespaceCondition.class, SharedSpreadSuite.class})
+@ExtendWith({NetworkNamespaceCondition.class, SharedDistributedSuite.class})
 class ReplicaTakeoverIT {
 
-    /** For the lease of a frozen replica to end, and another to take it. */
-    private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(20);
+    /** Time for the frozen replica's lease to expire and for another replica to acquire it. */
+    private static final Duration TAKEOVER_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final SpreadSuite suite;
+    private final DistributedSuite suite;
     private final ControlApi control;
 
-    ReplicaTakeoverIT(SpreadSuite suite) throws IOException {
+    ReplicaTakeoverIT(DistributedSuite suite) throws IOException {
         this.suite = suite;
         this.control = suite.control();
     }
 
     @Test
-    void aRollingRestartGoesOnWhenItsReplicaFreezes() throws Exception {
-        for (String node : SpreadSuite.NODES) {
-            await(node + " is in rotation").atMost(LIMIT).until(() -> control.inRotation(node));
+    void rollingRestartContinuesWhenLeaseHolderFreezes() throws Exception {
+        for (String node : DistributedSuite.NODES) {
+            await(node + " is in rotation").atMost(TIMEOUT).until(() -> control.isInRotation(node));
         }
         Map<String, Integer> before = suite.restarts();
         try (OpenLoopLoad load = OpenLoopLoad.start(suite.gateway())) {
             String operation = "/api/v1/operations/"
-                    + control.post(SpreadSuite.CLUSTER + "/rolling-restart")
+                    + control.post(DistributedSuite.CLUSTER + "/rolling-restart")
                             .path("id")
                             .asString();
             await("the first node is restarted")
-                    .atMost(LIMIT)
+                    .atMost(TIMEOUT)
                     .until(() -> !suite.restarts().equals(before));
-            String frozen = freezeHolder("operation-sample", Services.FAILOVER);
-            await("the other replica ends it")
-                    .atMost(LIMIT)
+            String frozen = freezeLeaseHolder("operation-sample", Services.FAILOVER);
+            await("the other replica completes the operation")
+                    .atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> control.get(operation).path("state").asString().equals("SUCCEEDED"));
             suite.thaw(frozen);
-            load.runFor(Duration.ofSeconds(5)); // For the one that was frozen to do what it was about to.
+            load.runFor(Duration.ofSeconds(5)); // Lets the thawed replica attempt its pending work.
             LoadReport report = load.stop();
-            System.out.println("rolling restart, its replica frozen: " + report);
+            System.out.println("rolling restart with a frozen lease holder: " + report);
             assertThat(report.errors()).isEmpty();
             assertThat(control.get(operation).path("state").asString()).isEqualTo("SUCCEEDED");
-            for (String node : SpreadSuite.NODES) {
+            for (String node : DistributedSuite.NODES) {
                 assertThat(suite.restarts().getOrDefault(node, 0) - before.getOrDefault(node, 0))
                         .as("restarts of " + node)
                         .isEqualTo(1);
-                assertThat(control.inRotation(node)).isTrue();
+                assertThat(control.isInRotation(node)).isTrue();
             }
         }
     }
 
     @Test
-    void aJoiningNodeIsSynchronisedWhenTheReplicaThatWatchesItFreezes() throws Exception {
-        suite.declareSynchronisedCluster("joining", "joining-1");
-        await("the node is healthy and not yet synchronised")
-                .atMost(LIMIT)
-                .until(() -> phase("joining-1").equals("SYNCHRONISING")
+    void synchronizesJoiningNodeWhenLeaseHolderFreezes() throws Exception {
+        suite.declareClusterWithSynchronization("joining", "joining-1");
+        await("the node is healthy and not yet synchronized")
+                .atMost(TIMEOUT)
+                .until(() -> phase("joining-1").equals("SYNCHRONIZING")
                         && control.node("joining-1").path("health").asString().equals("HEALTHY"));
-        String frozen = freezeHolder("synchronisation", Services.REGION);
-        suite.synchronise();
-        await("the other replica sees that the node is synchronised")
-                .atMost(LIMIT)
+        String frozen = freezeLeaseHolder("synchronization", Services.REGION);
+        suite.markNodesSynchronized();
+        await("the other replica detects that the node is synchronized")
+                .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> phase("joining-1").equals("SERVING"));
         suite.thaw(frozen);
@@ -86,19 +86,19 @@ class ReplicaTakeoverIT {
         return control.node(node).path("phase").asString();
     }
 
-    /** Freezes the replica that does the work, and waits until another does it. Returns the name of the frozen process. */
-    private String freezeHolder(String work, String service) throws Exception {
+    /** Freezes the lease holder and waits until another replica takes over. Returns the name of the frozen process. */
+    private String freezeLeaseHolder(String leaseName, String service) throws Exception {
         for (String replica : List.of(service + "-1", service + "-2")) {
             suite.freeze(replica);
-            HeldLease frozen = suite.lease(work);
-            await("the lease of " + work + " is renewed, or taken over")
-                    .atMost(TAKEOVER_LIMIT)
-                    .until(() -> !suite.lease(work).equals(frozen));
-            if (!suite.lease(work).holder().equals(frozen.holder())) {
+            HeldLease frozen = suite.lease(leaseName);
+            await("lease " + leaseName + " is renewed or taken over")
+                    .atMost(TAKEOVER_TIMEOUT)
+                    .until(() -> !suite.lease(leaseName).equals(frozen));
+            if (!suite.lease(leaseName).holder().equals(frozen.holder())) {
                 return replica;
             }
-            suite.thaw(replica); // It was the other one, which goes on.
+            suite.thaw(replica); // The other replica holds the lease.
         }
-        throw new AssertionError("nobody took over " + work);
+        throw new AssertionError("no replica took over lease " + leaseName);
     }
 }

@@ -20,7 +20,7 @@ final class SharedInstallations implements ClassOrderer {
     private static final Namespace NAMESPACE = Namespace.create(SharedInstallations.class);
     private static final String RUNNING = "running";
     private static final List<Class<?>> EXTENSIONS =
-            List.of(DefaultQuickstart.class, SharedQuickstart.class, SharedSpreadSuite.class);
+            List.of(DefaultQuickstart.class, SharedQuickstart.class, SharedDistributedSuite.class);
 
     /** Returns the installation of this type, stopping any other first. JUnit stops the last one after all tests. */
     static <T extends AutoCloseable> T get(ExtensionContext context, Class<T> type, Supplier<T> start) {

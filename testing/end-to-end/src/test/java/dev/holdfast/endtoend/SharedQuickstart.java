@@ -2,9 +2,9 @@ package dev.holdfast.endtoend;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.platform.store.postgres.InMemoryTempDirFactory;
 import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.node.SampleNodes;
-import dev.holdfast.platform.store.postgres.FolderInMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -14,13 +14,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives tests one quickstart for all of them, whole and healthy before each test. */
+/** Provides one quickstart for all tests, and restores it to a healthy state before each test. */
 final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
 
-    /** What a gateway answers slowly at first, because it compiles as it goes. */
+    /** A gateway responds slowly until the JIT compiler has run. */
     private static final int WARM_UP_REQUESTS = 2_000;
 
-    private static final Duration HEAL_LIMIT = Duration.ofMinutes(3);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -35,7 +35,7 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
         System.out.println("--- " + context.getDisplayName());
-        heal(quickstart(context));
+        restore(quickstart(context));
     }
 
     private static RunningQuickstart quickstart(ExtensionContext context) {
@@ -43,24 +43,24 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
                 .quickstart();
     }
 
-    private record Shared(RunningQuickstart quickstart, Path folder) implements AutoCloseable {
+    private record Shared(RunningQuickstart quickstart, Path directory) implements AutoCloseable {
 
         @Override
         public void close() throws IOException {
             quickstart.close();
-            FileTree.delete(folder);
+            FileTree.delete(directory);
         }
     }
 
     private static Shared start() {
         try {
-            Path folder = FolderInMemory.create("holdfast end to end");
+            Path directory = InMemoryTempDirFactory.create("holdfast end to end");
             RunningQuickstart quickstart =
-                    RunningQuickstart.start(folder, RunningQuickstart.freePorts(), "--no-database", "--no-caches");
+                    RunningQuickstart.start(directory, RunningQuickstart.freePorts(), "--no-database", "--no-caches");
             for (int request = 0; request < WARM_UP_REQUESTS; request++) {
                 Http.get(quickstart.gateway());
             }
-            return new Shared(quickstart, folder);
+            return new Shared(quickstart, directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -69,31 +69,31 @@ final class SharedQuickstart implements ParameterResolver, BeforeEachCallback {
         }
     }
 
-    /** Brings back what the test before has left broken, and waits until the gateway uses all four nodes. */
-    private static void heal(RunningQuickstart quickstart) throws IOException, InterruptedException {
+    /** Reverts the faults of the previous test, and waits until all four nodes are in rotation. */
+    private static void restore(RunningQuickstart quickstart) throws IOException, InterruptedException {
         for (long pid : quickstart.processes().values()) {
             RunningQuickstart.signal("CONT", pid);
         }
-        quickstart.bringBack("postgres");
+        quickstart.startProcess("postgres");
         for (String service : ControlServices.NAMES) {
-            quickstart.bringBack(service);
+            quickstart.startProcess(service);
         }
-        quickstart.bringBack("gateway-service");
+        quickstart.startProcess("gateway-service");
         for (String node : SampleNodes.names()) {
-            if (quickstart.pid(node).isEmpty()) { // One that runs may have been told to fail its checks.
-                quickstart.bringBack(node);
+            if (quickstart.pid(node).isEmpty()) { // A running node may be set to fail its checks.
+                quickstart.startProcess(node);
             }
             Http.post(quickstart.node(node) + "/faults?status=none");
             Http.post(quickstart.node(node) + "/faults?health=none");
         }
         ControlApi control = quickstart.control();
-        await("the gateway uses all four nodes")
-                .atMost(HEAL_LIMIT)
+        await("all four nodes are in rotation")
+                .atMost(RECOVERY_TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     for (String node : SampleNodes.names()) {
-                        if (!control.inRotation(node)) {
+                        if (!control.isInRotation(node)) {
                             return false;
                         }
                     }

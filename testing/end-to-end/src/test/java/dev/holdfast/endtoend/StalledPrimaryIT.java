@@ -35,7 +35,7 @@ class StalledPrimaryIT {
 
     @BeforeEach
     void awaitHealthyCluster() throws Exception {
-        database.awaitWhole(TIMEOUT);
+        database.awaitHealthy(TIMEOUT);
         database.acknowledgeFailovers();
     }
 
@@ -65,7 +65,7 @@ class StalledPrimaryIT {
                             .control()
                             .post(DatabaseControl.CLUSTER + "/switchover", "{\"target\": \"" + node + "\"}"));
             await().atMost(TIMEOUT).until(database::primaryNode, node::equals);
-            database.awaitWhole(TIMEOUT);
+            database.awaitHealthy(TIMEOUT);
 
             Duration outage = assertReplacedUnderLoad(
                     () -> shell.run("fsfreeze --freeze \"$DATA\""), () -> shell.run("fsfreeze --unfreeze \"$DATA\""));
@@ -80,38 +80,38 @@ class StalledPrimaryIT {
     }
 
     private void whileStopped(String node, Step step) throws IOException, InterruptedException {
-        quickstart.takeDown(node);
+        quickstart.stopProcess(node);
         await().atMost(TIMEOUT)
                 .until(() -> !Files.exists(quickstart.databaseNode(node).data().resolve("postmaster.pid")));
         step.run();
-        quickstart.bringBack(node);
-        database.awaitWhole(TIMEOUT);
+        quickstart.startProcess(node);
+        database.awaitHealthy(TIMEOUT);
     }
 
     /** Returns the longest time for which no client had a write acknowledged. */
     private Duration assertReplacedUnderLoad(Step stall, Step resume) throws Exception {
-        String former = database.primaryNode();
-        LedgerTraffic.Result result;
-        try (LedgerTraffic traffic = new LedgerTraffic(quickstart.database())) {
+        String formerPrimary = database.primaryNode();
+        WriteTraffic.Result result;
+        try (WriteTraffic traffic = new WriteTraffic(quickstart.database())) {
             traffic.start();
             awaitMoreRows(traffic);
             stall.run();
             try {
-                database.awaitReplaced(former, TIMEOUT);
+                database.awaitPrimaryReplaced(formerPrimary, TIMEOUT);
                 awaitMoreRows(traffic);
             } finally {
                 resume.run();
             }
-            database.awaitWhole(TIMEOUT);
+            database.awaitHealthy(TIMEOUT);
             result = traffic.finish();
         }
-        Duration reported = parse(database.newestReport().path("outage").asString());
+        Duration reported = parse(database.latestReport().path("outage").asString());
         System.out.println(result + "; reported outage: " + reported.toMillis() + " ms");
         assertThat(result.lost()).isEmpty();
         assertThat(result.splitBrain()).isEmpty();
         // Clients also need time to reconnect, which Holdfast cannot observe.
-        assertThat(reported).isGreaterThan(result.longestSilence().minusMillis(250));
-        return result.longestSilence();
+        assertThat(reported).isGreaterThan(result.longestWriteOutage().minusMillis(250));
+        return result.longestWriteOutage();
     }
 
     /** Parses a duration of the API: {@code 1200ms}, {@code 3s} or ISO 8601. */
@@ -122,7 +122,7 @@ class StalledPrimaryIT {
         return Duration.parse(text.startsWith("PT") ? text : "PT" + text);
     }
 
-    private static void awaitMoreRows(LedgerTraffic traffic) {
+    private static void awaitMoreRows(WriteTraffic traffic) {
         int before = traffic.acknowledgedRows();
         await().atMost(TIMEOUT).until(() -> traffic.acknowledgedRows() > before + 200);
     }

@@ -33,11 +33,11 @@ class StatusPageIT {
 
     private static final Path SCREENSHOT = Path.of("target", "status-page.png");
 
-    /** Less than the 15 seconds after which the page reads the journal even if nothing has told it to. */
-    private static final Duration SHOWN = Duration.ofSeconds(10);
+    /** Shorter than the 15 seconds after which the page polls the journal without a notification. */
+    private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** A node is started, checked until it is held healthy, and let in. */
-    private static final Duration BACK = Duration.ofSeconds(90);
+    /** Time for a node to start, pass its health checks and return to rotation. */
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(90);
 
     private static @Nullable Chromium chromium;
 
@@ -45,11 +45,11 @@ class StatusPageIT {
     private final ControlApi control;
     private final Page page = browser().newPage();
 
-    /** Errors and warnings on the console; Chromium reports what the content security policy stops there too. */
-    private final List<String> complaints = new ArrayList<>();
+    /** Errors and warnings on the browser console, including content security policy violations. */
+    private final List<String> consoleErrors = new ArrayList<>();
 
     private final Set<String> origins = new TreeSet<>();
-    private int loads;
+    private int pageLoads;
 
     StatusPageIT(RunningQuickstart quickstart) {
         this.quickstart = quickstart;
@@ -70,87 +70,87 @@ class StatusPageIT {
 
     private static Chromium browser() {
         if (chromium == null) {
-            throw new IllegalStateException("the browser is started before all tests");
+            throw new IllegalStateException("the browser has not been started");
         }
         return chromium;
     }
 
     @BeforeEach
-    void watchThePage() {
+    void recordPageEvents() {
         page.onConsoleMessage(message -> {
             if (Set.of("error", "warning").contains(message.type())) {
-                complaints.add(message.text());
+                consoleErrors.add(message.text());
             }
         });
-        page.onPageError(complaints::add);
+        page.onPageError(consoleErrors::add);
         page.onRequest(request -> origins.add(origin(request.url())));
-        page.onLoad(loaded -> loads++);
+        page.onLoad(loaded -> pageLoads++);
     }
 
     @AfterEach
-    void closeThePage() {
+    void closePage() {
         page.context().close();
     }
 
     @Test
-    void showsWithoutAReloadThatANodeIsKilledAndComesBack() throws Exception {
+    void showsNodeFailureAndRecoveryWithoutReload() throws Exception {
         page.navigate(quickstart.statusPage() + "#token=" + quickstart.token());
         for (String node : SampleNodes.names()) {
-            assertThat(state(node)).hasText("Serving", shown());
+            assertThat(state(node)).hasText("Serving", withinUpdateTimeout());
         }
         assertThat(page.locator("#sum-taking")).hasText("4 of 4");
         assertThat(page.locator("#connection")).hasText("Live");
         assertThat(page).hasURL(quickstart.statusPage());
 
-        long beforeKill = control.revision();
+        long beforeKill = control.latestRevision();
         quickstart.kill("node-4");
-        assertThat(state("node-4")).hasText("Unhealthy", shown());
+        assertThat(state("node-4")).hasText("Unhealthy", withinUpdateTimeout());
         assertThat(page.locator("#sum-taking")).hasText("3 of 4");
         assertEventIsShown(beforeKill, "NODE_BECAME_UNHEALTHY");
         page.screenshot(new Page.ScreenshotOptions().setPath(SCREENSHOT));
 
-        long beforeReturn = control.revision();
-        quickstart.bringBack("node-4");
-        assertThat(state("node-4")).hasText("Serving", within(BACK));
+        long beforeReturn = control.latestRevision();
+        quickstart.startProcess("node-4");
+        assertThat(state("node-4")).hasText("Serving", within(RECOVERY_TIMEOUT));
         assertThat(page.locator("#sum-taking")).hasText("4 of 4");
         assertEventIsShown(beforeReturn, "NODE_BECAME_HEALTHY");
 
-        assertThat(loads).isEqualTo(1);
-        assertThat(complaints).isEmpty();
+        assertThat(pageLoads).isEqualTo(1);
+        assertThat(consoleErrors).isEmpty();
         assertThat(origins).containsExactly(origin(quickstart.statusPage()));
     }
 
     @Test
-    void aWrongTokenIsRefusedWithAMessage() {
+    void showsErrorForInvalidToken() {
         page.navigate(quickstart.statusPage() + "#token=wrong");
-        assertThat(page.getByRole(AriaRole.ALERT)).hasText("This token is not known here.", shown());
-        assertThat(page.locator("#connection")).hasText("Token refused");
+        assertThat(page.getByRole(AriaRole.ALERT)).hasText("The token is not valid.", withinUpdateTimeout());
+        assertThat(page.locator("#connection")).hasText("Token rejected");
         assertThat(page.locator("#status")).isHidden();
         assertThat(page).hasURL(quickstart.statusPage());
-        assertThat(complaints).singleElement().asString().contains("status of 401");
+        assertThat(consoleErrors).singleElement().asString().contains("status of 401");
     }
 
     @Test
-    void isSignedInToAndOutOfByKeyboard() {
+    void signsInAndOutByKeyboard() {
         Locator token = page.getByLabel("Access token");
         page.navigate(quickstart.statusPage());
         assertThat(token).isFocused();
         press("Shift+Tab", page.getByRole(AriaRole.LINK, named("API")));
-        press("Shift+Tab", page.getByRole(AriaRole.LINK, named("Skip to the status")));
+        press("Shift+Tab", page.getByRole(AriaRole.LINK, named("Skip to main content")));
         press("Enter", page.getByRole(AriaRole.MAIN));
         press("Tab", token);
         page.keyboard().type(quickstart.token());
-        press("Tab", page.getByRole(AriaRole.BUTTON, named("Show the status")));
+        press("Tab", page.getByRole(AriaRole.BUTTON, named("Sign in")));
         press("Enter", page.getByRole(AriaRole.MAIN));
-        assertThat(state("node-1")).hasText("Serving", shown());
+        assertThat(state("node-1")).hasText("Serving", withinUpdateTimeout());
         press("Shift+Tab", page.getByRole(AriaRole.BUTTON, named("Sign out")));
         press("Enter", token);
         assertThat(page.locator("#status")).isHidden();
-        assertThat(complaints).isEmpty();
+        assertThat(consoleErrors).isEmpty();
     }
 
     @Test
-    void runsNoScriptThatWasPutIntoThePage() {
+    void blocksInjectedScript() {
         page.navigate(quickstart.statusPage());
         Object ran = page.evaluate("""
                 () => {
@@ -160,7 +160,7 @@ class StatusPageIT {
                   return window.injected === true;
                 }""");
         assertThat(ran).isEqualTo(false);
-        assertThat(complaints).singleElement().asString().contains("Content Security Policy");
+        assertThat(consoleErrors).singleElement().asString().contains("Content Security Policy");
     }
 
     private Locator state(String node) {
@@ -170,9 +170,9 @@ class StatusPageIT {
                 .locator(".state");
     }
 
-    private void press(String key, Locator focusedThen) {
+    private void press(String key, Locator expectedFocus) {
         page.keyboard().press(key);
-        assertThat(focusedThen).isFocused();
+        assertThat(expectedFocus).isFocused();
     }
 
     private void assertEventIsShown(long afterRevision, String type) throws IOException, InterruptedException {
@@ -185,7 +185,7 @@ class StatusPageIT {
         Locator line = page.locator("#events li")
                 .filter(new Locator.FilterOptions()
                         .setHasText("revision " + event.path("revision").asLong()));
-        assertThat(line).containsText(event.path("message").asString(), containing(SHOWN));
+        assertThat(line).containsText(event.path("message").asString(), containing(UPDATE_TIMEOUT));
         assertThat(line).containsText("node-4");
     }
 
@@ -193,16 +193,16 @@ class StatusPageIT {
         return new Page.GetByRoleOptions().setName(name).setExact(true);
     }
 
-    private static LocatorAssertions.HasTextOptions shown() {
-        return within(SHOWN);
+    private static LocatorAssertions.HasTextOptions withinUpdateTimeout() {
+        return within(UPDATE_TIMEOUT);
     }
 
-    private static LocatorAssertions.HasTextOptions within(Duration limit) {
-        return new LocatorAssertions.HasTextOptions().setTimeout((double) limit.toMillis());
+    private static LocatorAssertions.HasTextOptions within(Duration timeout) {
+        return new LocatorAssertions.HasTextOptions().setTimeout((double) timeout.toMillis());
     }
 
-    private static LocatorAssertions.ContainsTextOptions containing(Duration limit) {
-        return new LocatorAssertions.ContainsTextOptions().setTimeout((double) limit.toMillis());
+    private static LocatorAssertions.ContainsTextOptions containing(Duration timeout) {
+        return new LocatorAssertions.ContainsTextOptions().setTimeout((double) timeout.toMillis());
     }
 
     private static String origin(String url) {

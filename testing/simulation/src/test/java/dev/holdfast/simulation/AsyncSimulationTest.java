@@ -8,78 +8,78 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /**
- * Failovers of clusters that are async, or change between async and quorum while they live, and whose agents also die alone. How
- * many worlds is set as for {@link FailoverSimulationTest}.
+ * Simulates failovers in clusters that are async or switch between async and quorum at runtime, and whose agents can
+ * crash independently. The number of seeds is configured as for {@link FailoverSimulationTest}.
  */
 class AsyncSimulationTest {
 
-    private static final int USUAL = 500;
-    private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", USUAL);
-    private static final long FROM = Long.getLong("holdfast.simulation.from", 1);
+    private static final int DEFAULT_SEEDS = 500;
+    private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", DEFAULT_SEEDS);
+    private static final long FIRST_SEED = Long.getLong("holdfast.simulation.from", 1);
 
-    private static final int CUT_OFF_WORLDS = 100;
+    private static final int PARTITION_SEEDS = 100;
 
     @Test
     @Tag("sampled")
-    void anAsyncPrimaryIsReplacedOnlyWhenItsLeaseIsOverAndEveryLossIsTold(TestInfo test) {
+    void replacesAsyncPrimaryOnlyAfterLeaseExpiryAndReportsDataLoss(TestInfo test) {
         long failovers = 0;
         long lost = 0;
-        long told = 0;
-        for (long seed = FROM; seed < FROM + SEEDS; seed++) {
-            FailoverInvariants seen = Simulation.run(seed, Options.ASYNC, test).invariants;
-            failovers += seen.failovers;
-            lost += seen.lostWrites;
-            told += seen.toldLosses.size();
+        long reported = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            FailoverInvariants invariants = Simulation.run(seed, SimulationOptions.ASYNC, test).invariants;
+            failovers += invariants.failovers;
+            lost += invariants.lostWrites;
+            reported += invariants.reportedLosses.size();
         }
-        if (SEEDS >= USUAL) {
+        if (SEEDS >= DEFAULT_SEEDS) {
             assertThat(failovers).isGreaterThan(SEEDS / 2);
             assertThat(lost).isPositive();
-            assertThat(told).isPositive();
+            assertThat(reported).isPositive();
         }
     }
 
-    /** The maximum of lag bounds only what is known of: docs/adr/0024. */
+    /** The maximum lag bounds only the known lag; see docs/adr/0024. */
     @Test
-    void aPrimaryThatIsCutOffWritesUntilItsLeaseEndsAndNoLongerAndTheLossIsTold() {
+    void partitionedPrimaryStopsAtLeaseExpiryAndDataLossIsReported() {
         long maximumLag = 10;
-        for (long seed = 1; seed <= CUT_OFF_WORLDS; seed++) {
-            World world = new World(seed, Options.ASYNC, false);
-            world.cutPrimaryOff(4 * World.LEASE, maximumLag);
+        for (long seed = 1; seed <= PARTITION_SEEDS; seed++) {
+            SimulationWorld world = new SimulationWorld(seed, SimulationOptions.ASYNC, false);
+            world.partitionPrimary(4 * SimulationWorld.LEASE, maximumLag);
 
             assertThat(world.invariants.lostWrites)
                     .as("writes lost in seed %d", seed)
-                    .isBetween((int) maximumLag + 1, World.LEASE / World.WRITE_INTERVAL + 5);
-            assertThat(world.invariants.toldLosses)
-                    .as("losses told in seed %d", seed)
+                    .isBetween((int) maximumLag + 1, SimulationWorld.LEASE / SimulationWorld.WRITE_INTERVAL + 5);
+            assertThat(world.invariants.reportedLosses)
+                    .as("data losses reported in seed %d", seed)
                     .hasSize(1);
         }
     }
 
     @Test
     @Tag("sampled")
-    void changingTheDurabilityOfALivingClusterLosesNothingThatQuorumPromises(TestInfo test) {
+    void changingDurabilityOnlinePreservesQuorumGuarantees(TestInfo test) {
         long failovers = 0;
-        for (long seed = FROM; seed < FROM + SEEDS; seed++) {
-            failovers += Simulation.run(seed, Options.CHANGING, test).invariants.failovers;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            failovers += Simulation.run(seed, SimulationOptions.CHANGING_DURABILITY, test).invariants.failovers;
         }
-        if (SEEDS >= USUAL) {
+        if (SEEDS >= DEFAULT_SEEDS) {
             assertThat(failovers).isGreaterThan(SEEDS);
         }
     }
 
     @Test
-    void aSeedThatFailsTellsWhichTestRunsItAlone(TestInfo test) {
-        Options broken = new Options(
-                BrokenRules.WAITS_FOR_NO_LEASE.rules(),
-                Options.Check.EPOCH_AND_STEP,
-                Options.ASYNC.durability(),
-                Options.ASYNC.changesDurability());
+    void failingSeedPrintsReproductionCommand(TestInfo test) {
+        SimulationOptions broken = new SimulationOptions(
+                BrokenRules.IGNORES_LEASE.rules(),
+                SimulationOptions.TokenCheck.EPOCH_AND_STEP,
+                SimulationOptions.ASYNC.durability(),
+                SimulationOptions.ASYNC.changesDurability());
         assertThatThrownBy(() -> {
-                    for (long seed = 1; seed <= USUAL; seed++) {
+                    for (long seed = 1; seed <= DEFAULT_SEEDS; seed++) {
                         Simulation.run(seed, broken, test);
                     }
                 })
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("-Dtest=AsyncSimulationTest#aSeedThatFailsTellsWhichTestRunsItAlone ");
+                .hasMessageContaining("-Dtest=AsyncSimulationTest#failingSeedPrintsReproductionCommand ");
     }
 }

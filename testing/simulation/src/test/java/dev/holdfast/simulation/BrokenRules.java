@@ -1,68 +1,71 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.AgentReport;
-import dev.holdfast.failover.promotion.Rules;
-import dev.holdfast.model.replication.Reign;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.failover.promotion.FailoverSafetyRules;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Instant;
 
-/** Rules with one broken each: the simulation has to notice. */
+/** Rule sets with one deliberate defect each, which the simulation must detect. */
 enum BrokenRules {
-    DETACHES_ONE_TOO_FEW(new Rules() {
+    DETACHES_ONE_TOO_FEW(new FailoverSafetyRules() {
         @Override
-        protected int toDetach(Synchronous claimed) {
-            return Math.max(1, claimed.toDetach() - 1);
+        protected int requiredDetachCount(SyncQuorum guaranteed) {
+            return Math.max(1, guaranteed.standbysToDetach() - 1);
         }
     }),
-    STRENGTHENS_THE_STORE_FIRST(new Rules() {
+    STRENGTHENS_GUARANTEE_BEFORE_POSTGRES(new FailoverSafetyRules() {
         @Override
-        protected Synchronous claimBefore(Synchronous next, Synchronous claimed) {
+        protected SyncQuorum guaranteeDuringChange(SyncQuorum next, SyncQuorum guaranteed) {
             return next;
         }
     }),
-    CLAIMS_UNSEEN(new Rules() {
+    GUARANTEES_UNCONFIRMED_QUORUM(new FailoverSafetyRules() {
         @Override
-        protected boolean mayClaim(Reign reign, AgentReport primary) {
+        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, AgentReport primary) {
             return true;
         }
     }),
-    /** What DESIGN says: claim what is in force. Rows from before may be on a standby that no longer counts. */
-    CLAIMS_WHAT_IS_IN_FORCE(new Rules() {
+    /**
+     * Guarantees the quorum as soon as it is in effect, as DESIGN says. Earlier rows may exist only on a standby that
+     * is no longer in the quorum.
+     */
+    GUARANTEES_QUORUM_BEFORE_CATCH_UP(new FailoverSafetyRules() {
         @Override
-        protected boolean mayClaim(Reign reign, AgentReport primary) {
-            return primary.accepted().step() >= reign.wantedStep()
+        protected boolean canGuaranteeDesiredQuorum(PrimaryState primaryState, AgentReport primary) {
+            return primary.acceptedToken().step() >= primaryState.desiredSinceStep()
                     && primary.sender()
-                            .filter(sender -> sender.inForce().equals(reign.wanted()))
+                            .filter(sender -> sender.effective().equals(primaryState.desired()))
                             .isPresent();
         }
     }),
-    WAITS_FOR_NO_LEASE(new Rules() {
+    IGNORES_LEASE(new FailoverSafetyRules() {
         @Override
-        protected boolean isOver(Instant end, Instant now) {
+        protected boolean isLeaseExpired(Instant end, Instant now) {
             return true;
         }
     }),
-    WAITS_HALF_A_LEASE(new Rules() {
+    WAITS_HALF_A_LEASE(new FailoverSafetyRules() {
         @Override
-        protected boolean isOver(Instant end, Instant now) {
+        protected boolean isLeaseExpired(Instant end, Instant now) {
             return !now.plusSeconds(1).isBefore(end);
         }
     }),
-    TRUSTS_TIMELINE_NUMBERS(new Rules() {
+    TRUSTS_TIMELINE_IDS(new FailoverSafetyRules() {
         @Override
-        protected boolean doubts() {
+        protected boolean reinitializesAmbiguousTimelines() {
             return false;
         }
     });
 
-    @SuppressWarnings("ImmutableEnumChecker") // They hold nothing.
-    private final Rules rules;
+    @SuppressWarnings("ImmutableEnumChecker") // The rules are stateless.
+    private final FailoverSafetyRules rules;
 
-    BrokenRules(Rules rules) {
+    BrokenRules(FailoverSafetyRules rules) {
         this.rules = rules;
     }
 
-    Rules rules() {
+    FailoverSafetyRules rules() {
         return rules;
     }
 }

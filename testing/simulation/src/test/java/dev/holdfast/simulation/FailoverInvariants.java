@@ -4,11 +4,11 @@ import dev.holdfast.failover.promotion.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.AgentReport.Role;
 import dev.holdfast.failover.promotion.FailoverEvent;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.Handover;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.simulation.SimulatedNode.Row;
 import java.util.ArrayList;
@@ -19,182 +19,190 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The promises that must hold after each event, checked against the truth that no controller knows. */
+/**
+ * The invariants that must hold after each event. They are checked against the ground truth, which controllers cannot
+ * see.
+ */
 final class FailoverInvariants {
 
-    /** A row that a client was told is safe. */
-    record Acknowledged(Row row, int end) {}
+    /** A row whose commit was acknowledged to a client. */
+    record AcknowledgedWrite(Row row, int end) {}
 
-    private final World world;
-    private final List<Acknowledged> acknowledged = new ArrayList<>();
-    private final Map<NodeId, OrderNumber> accepted = new HashMap<>();
+    private final SimulationWorld world;
+    private final List<AcknowledgedWrite> acknowledged = new ArrayList<>();
+    private final Map<NodeId, FencingToken> accepted = new HashMap<>();
     private final Map<Long, NodeId> promotedIn = new HashMap<>();
-    private long newestReign;
+    private long latestGeneration;
     private Optional<SimulatedNode> lastToAcknowledge = Optional.empty();
-    long lastAcknowledgement;
+    long lastAcknowledgmentAt;
     int failovers;
     int lostWrites;
 
-    /** A manual change has voided the claim, and the controller has not yet declared it restored. */
-    boolean claimVoided;
+    /** A manual change has voided the durability guarantee, and the controller has not yet declared it restored. */
+    boolean guaranteeVoided;
 
-    private final Map<Long, List<Acknowledged>> lostIn = new HashMap<>();
-    final Set<String> toldLosses = new HashSet<>();
-    final Set<String> edges = new HashSet<>();
+    private final Map<Long, List<AcknowledgedWrite>> lostIn = new HashMap<>();
+    final Set<String> reportedLosses = new HashSet<>();
+    final Set<String> transitions = new HashSet<>();
 
-    FailoverInvariants(World world) {
+    FailoverInvariants(SimulationWorld world) {
         this.world = world;
     }
 
-    void acknowledged(SimulatedNode node, Row row, int end) {
-        boolean isOld = node.reign < newestReign;
-        // Standbys may have confirmed the row before they were detached, and the answer comes late: it is in the new
-        // reign.
-        if (isOld && lastToAcknowledge.filter(newest -> newest.has(row, end)).isEmpty()) {
-            throw new InvariantBroken("split brain: " + node.name + " acknowledges a write after "
-                    + lastToAcknowledge.map(last -> last.name).orElse("another")
-                    + ", promoted later and without it, has acknowledged one");
+    void onAcknowledged(SimulatedNode node, Row row, int end) {
+        boolean isOld = node.generation < latestGeneration;
+        // A late acknowledgment is valid if standbys confirmed the row before they were detached, because the new
+        // primary then has the row.
+        if (isOld && lastToAcknowledge.filter(newest -> newest.hasRow(row, end)).isEmpty()) {
+            throw new InvariantViolation("split brain: " + node.name + " acknowledged a write after "
+                    + lastToAcknowledge.map(last -> last.name).orElse("another node")
+                    + ", which was promoted later and lacks that write, acknowledged one");
         }
-        acknowledged.add(new Acknowledged(row, end));
+        acknowledged.add(new AcknowledgedWrite(row, end));
         if (isOld) {
             return;
         }
-        if (node.reign > newestReign) {
-            newestReign = node.reign;
+        if (node.generation > latestGeneration) {
+            latestGeneration = node.generation;
             requireEveryAcknowledgedWrite(node, "has become primary and acknowledges a write");
         }
         lastToAcknowledge = Optional.of(node);
-        lastAcknowledgement = world.now();
+        lastAcknowledgmentAt = world.now();
     }
 
-    void promoted(SimulatedNode node, long epoch) {
+    void onPromoted(SimulatedNode node, long epoch) {
         NodeId other = promotedIn.putIfAbsent(epoch, node.id);
         if (other != null && !other.equals(node.id)) {
-            throw new InvariantBroken(other + " and " + node.id + " were both promoted in epoch " + epoch);
+            throw new InvariantViolation(other + " and " + node.id + " were both promoted in epoch " + epoch);
         }
     }
 
-    void stored(PrimaryRecord before, PrimaryRecord after) {
-        if (after.number().step() != before.number().step() + 1
-                || after.number().epoch() < before.number().epoch()) {
-            throw new InvariantBroken("numbers don't grow: " + before.number() + ", " + after.number());
+    void onStored(PrimaryRecord before, PrimaryRecord after) {
+        if (after.fencingToken().step() != before.fencingToken().step() + 1
+                || after.fencingToken().epoch() < before.fencingToken().epoch()) {
+            throw new InvariantViolation("the fencing token did not increase correctly: " + before.fencingToken() + ", "
+                    + after.fencingToken());
         }
         boolean begins = after.phase() == FailoverPhase.FENCING && before.phase() != FailoverPhase.FENCING;
-        if (begins && after.number().epoch() == before.number().epoch()) {
-            throw new InvariantBroken("an operation began without a new epoch: " + after);
+        if (begins && after.fencingToken().epoch() == before.fencingToken().epoch()) {
+            throw new InvariantViolation("a failover started without a new epoch: " + after);
         }
         boolean designates = after.phase() == FailoverPhase.PROMOTING && before.phase() != FailoverPhase.PROMOTING;
         if (designates) {
-            requireNobodyElseCanAcknowledge(after.reign().primary());
-            SimulatedNode candidate = world.node(after.reign().primary());
-            if (before.reign().restsOnLease()
-                    || (claimVoided && !after.possibleLosses().isEmpty())) {
-                giveUpWhatIsLost(candidate, after.number().epoch());
+            requireNoOtherWriter(after.primaryState().primary());
+            SimulatedNode candidate = world.node(after.primaryState().primary());
+            if (before.primaryState().reliesOnLease()
+                    || (guaranteeVoided && !after.possibleDataLosses().isEmpty())) {
+                recordLostWrites(candidate, after.fencingToken().epoch());
             }
             requireEveryAcknowledgedWrite(candidate, "is about to be promoted");
         }
-        if (!before.reign().confirmed() && after.reign().confirmed()) {
+        if (!before.primaryState().confirmed() && after.primaryState().confirmed()) {
             failovers++;
-            requireEveryAcknowledgedWrite(world.node(after.reign().primary()), "has been promoted");
+            requireEveryAcknowledgedWrite(world.node(after.primaryState().primary()), "has been promoted");
         }
-        requireTrueClaim(after);
+        requireGuaranteeHolds(after);
     }
 
-    /** Async: what the primary acknowledged and the candidate lacks is lost, and has to be told of. */
-    private void giveUpWhatIsLost(SimulatedNode candidate, long epoch) {
-        List<Acknowledged> lost = acknowledged.stream()
-                .filter(write -> !candidate.has(write.row(), write.end()))
+    /** Async mode: acknowledged writes that the candidate lacks are lost and must be reported. */
+    private void recordLostWrites(SimulatedNode candidate, long epoch) {
+        List<AcknowledgedWrite> lost = acknowledged.stream()
+                .filter(write -> !candidate.hasRow(write.row(), write.end()))
                 .toList();
         acknowledged.removeAll(lost);
         lostWrites += lost.size();
         lostIn.put(epoch, lost);
     }
 
-    /** What was lost is told once, and no less than it was. */
-    void told(FailoverEvent event) {
-        claimVoided &= event.type() != EventType.DURABILITY_RESTORED;
-        if (event.type() != EventType.LOSS_DETERMINED) {
+    /** Checks that each data loss is reported once and is not understated. */
+    void onEvent(FailoverEvent event) {
+        guaranteeVoided &= event.type() != EventType.DURABILITY_RESTORED;
+        if (event.type() != EventType.DATA_LOSS_MEASURED) {
             return;
         }
-        String lostBy =
-                event.evidence().get("former") + " in " + event.evidence().get("lostIn");
-        if (!toldLosses.add(lostBy)) {
-            throw new InvariantBroken("the loss of " + lostBy + " is told again: " + event);
+        String lostBy = event.evidence().get("formerPrimary") + " in "
+                + event.evidence().get("lostInEpoch");
+        if (!reportedLosses.add(lostBy)) {
+            throw new InvariantViolation("the data loss of " + lostBy + " was reported twice: " + event);
         }
         String transactions = event.evidence().get("transactions");
-        long epoch = Long.parseLong(event.evidence().get("lostIn"));
-        SimulatedNode primary = world.node(world.store.record().reign().primary());
-        // When the candidate did not become primary, the next one may have what it lacked.
+        long epoch = Long.parseLong(event.evidence().get("lostInEpoch"));
+        SimulatedNode primary = world.node(world.store.record().primaryState().primary());
+        // If the candidate did not become primary, the next primary may have the writes that it lacked.
         long lost = lostIn.getOrDefault(epoch, List.of()).stream()
-                .filter(write -> !primary.has(write.row(), write.end()))
+                .filter(write -> !primary.hasRow(write.row(), write.end()))
                 .count();
         if (transactions != null && Long.parseLong(transactions) < lost) {
-            throw new InvariantBroken(
-                    lost + " acknowledged writes were lost in epoch " + epoch + ", and told is: " + event);
+            throw new InvariantViolation(lost + " acknowledged writes were lost in epoch " + epoch
+                    + ", but the event reports fewer: " + event);
         }
     }
 
-    /** After every event: what agents have accepted never shrinks, and the primary's settings are at least what is claimed. */
-    void always() {
+    /**
+     * Checks that accepted fencing tokens never decrease, and that the primary's settings imply the guaranteed quorum.
+     */
+    void checkAfterEvent() {
         for (SimulatedNode node : world.nodes) {
-            OrderNumber before = accepted.put(node.id, node.accepted());
+            FencingToken before = accepted.put(node.id, node.accepted());
             if (before != null && node.accepted().compareTo(before) < 0) {
-                throw new InvariantBroken(node.name + " has gone back from " + before + " to " + node.accepted());
+                throw new InvariantViolation(
+                        "the fencing token of " + node.name + " decreased from " + before + " to " + node.accepted());
             }
         }
         PrimaryRecord record = world.store.record();
-        SimulatedNode primary = world.node(record.reign().primary());
-        if (record.reign().confirmed()
+        SimulatedNode primary = world.node(record.primaryState().primary());
+        if (record.primaryState().confirmed()
                 && primary.role == Role.PRIMARY
                 && primary.postgres == Postgres.RUNNING
-                && !primary.impliesClaim(record.reign().claimed())) {
-            throw new InvariantBroken("the store claims " + record.reign().claimed() + ", which is more than "
-                    + primary.name + " asks for");
+                && !primary.impliesGuarantee(record.primaryState().guaranteed())) {
+            throw new InvariantViolation("the store guarantees "
+                    + record.primaryState().guaranteed() + ", which is stronger than the settings of " + primary.name);
         }
         if (record.phase() == FailoverPhase.FENCING) {
-            // What was proven when it began holds until it is done, however long that takes.
-            record.handover()
-                    .flatMap(Handover::catchingUp)
-                    .ifPresent(now -> requireNobodyElseCanAcknowledge(now.node()));
+            // The fencing that was proven when the catch-up started must hold until it ends, however long it takes.
+            record.activeFailover()
+                    .flatMap(ActiveFailover::catchingUp)
+                    .ifPresent(now -> requireNoOtherWriter(now.node()));
         }
     }
 
-    private void requireNobodyElseCanAcknowledge(NodeId candidate) {
+    private void requireNoOtherWriter(NodeId candidate) {
         for (SimulatedNode node : world.nodes) {
             if (!node.id.equals(candidate) && node.couldAcknowledge()) {
-                throw new InvariantBroken(
+                throw new InvariantViolation(
                         candidate + " is about to be promoted while " + node.name + " could still acknowledge writes");
             }
         }
     }
 
-    private void requireEveryAcknowledgedWrite(SimulatedNode node, String what) {
-        for (Acknowledged write : acknowledged) {
-            if (!node.has(write.row(), write.end())) {
-                throw new InvariantBroken(node.name + " " + what + " without the acknowledged write at " + write.end()
-                        + " of timeline " + write.row().timeline);
+    private void requireEveryAcknowledgedWrite(SimulatedNode node, String situation) {
+        for (AcknowledgedWrite write : acknowledged) {
+            if (!node.hasRow(write.row(), write.end())) {
+                throw new InvariantViolation(node.name + " " + situation + " without the acknowledged write at "
+                        + write.end() + " of timeline " + write.row().timeline);
             }
         }
     }
 
     /**
-     * Every acknowledged write is on as many standbys as claimed. A node whose data directory is being made anew counts as
-     * having it, since it says nothing and takes part in nothing until it has caught up with the primary.
+     * Checks that every acknowledged write is on the guaranteed number of standbys. A node that is being rewound or
+     * cloned counts as having the write, because it reports nothing and does not participate until it has caught up.
      */
-    private void requireTrueClaim(PrimaryRecord record) {
-        Synchronous claim = record.reign().claimed();
-        if (claim.claimsNothing() || claimVoided) {
+    private void requireGuaranteeHolds(PrimaryRecord record) {
+        SyncQuorum guarantee = record.primaryState().guaranteed();
+        if (guarantee.guaranteesNothing() || guaranteeVoided) {
             return;
         }
         List<SimulatedNode> standbys =
-                claim.standbys().stream().map(world::node).toList();
-        for (Acknowledged write : acknowledged) {
+                guarantee.standbys().stream().map(world::node).toList();
+        for (AcknowledgedWrite write : acknowledged) {
             long holders = standbys.stream()
-                    .filter(node -> node.vouchesForNothing() || node.has(write.row(), write.end()))
+                    .filter(node -> node.hasUnusableData() || node.hasRow(write.row(), write.end()))
                     .count();
-            if (holders < claim.required()) {
-                throw new InvariantBroken("the store claims " + claim + ", and the acknowledged write at " + write.end()
-                        + " of timeline " + write.row().timeline + " is on " + holders + " of them");
+            if (holders < guarantee.required()) {
+                throw new InvariantViolation("the store guarantees " + guarantee + ", but the acknowledged write at "
+                        + write.end() + " of timeline " + write.row().timeline + " is on only " + holders
+                        + " of these standbys");
             }
         }
     }

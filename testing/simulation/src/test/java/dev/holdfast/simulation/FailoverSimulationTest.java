@@ -2,7 +2,7 @@ package dev.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.Rules;
+import dev.holdfast.failover.promotion.FailoverSafetyRules;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPolicy.Durability;
 import dev.holdfast.model.topology.NodeId;
@@ -18,133 +18,146 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Failovers under faults, one world for each seed. A failing seed tells its story and how to run it alone. Any number of them:
- *
+ * Simulates failovers under faults, once for each seed. A failing seed prints its trace and a command that reproduces
+ * it. To run more seeds:
  * <pre>./mvnw -pl testing/simulation -am test -Dtest=FailoverSimulationTest -Dsurefire.failIfNoSpecifiedTests=false
- *      -Dholdfast.simulation.seeds=100000 -Dholdfast.simulation.from=1</pre>
+ * -Dholdfast.simulation.seeds=100000 -Dholdfast.simulation.from=1</pre>
  */
 class FailoverSimulationTest {
 
-    private static final int USUAL = 2000;
-    private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", USUAL);
-    private static final long FROM = Long.getLong("holdfast.simulation.from", 1);
+    private static final int DEFAULT_SEEDS = 2000;
+    private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", DEFAULT_SEEDS);
+    private static final long FIRST_SEED = Long.getLong("holdfast.simulation.from", 1);
 
-    private static final int SLOW_WORLDS = 200;
+    private static final int SCENARIO_SEEDS = 200;
 
-    /** Each is played once for every step of a controller. */
-    private static final int CONTROLLER_WORLDS = 20;
+    /** Each seed runs once for every controller step. */
+    private static final int CONTROLLER_CRASH_SEEDS = 20;
 
-    private static final Options QUORUM =
-            new Options(Rules.SOUND, Options.Check.EPOCH_AND_STEP, Optional.of(Durability.QUORUM), false);
+    private static final SimulationOptions QUORUM = new SimulationOptions(
+            FailoverSafetyRules.DEFAULT,
+            SimulationOptions.TokenCheck.EPOCH_AND_STEP,
+            Optional.of(Durability.QUORUM),
+            false);
 
-    /** All but that of an operator who allows the loss of data, which would make every check void, and two that are rare. */
-    private static final int MOST_EDGES = 24;
+    /**
+     * All transitions except two rare ones and the operator's acceptance of data loss, which would void every check.
+     */
+    private static final int MIN_COVERED_TRANSITIONS = 24;
 
-    /** Some mistakes show in one world of some hundreds only. */
-    private static final long MOST_SEEDS_TO_FIND_A_MISTAKE = 4000;
+    /** Some defects appear in only one of several hundred seeds. */
+    private static final long MAX_SEEDS_TO_FIND_DEFECT = 4000;
 
     @Test
     @Tag("sampled")
-    void keepsItsPromisesWhateverFails(TestInfo test) {
+    void invariantsHoldUnderRandomFaults(TestInfo test) {
         long failovers = 0;
         long writes = 0;
         long restarts = 0;
         long clones = 0;
-        Set<String> edges = new TreeSet<>();
-        for (long seed = FROM; seed < FROM + SEEDS; seed++) {
-            World world = Simulation.run(seed, Options.SOUND, test);
+        Set<String> transitions = new TreeSet<>();
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            SimulationWorld world = Simulation.run(seed, SimulationOptions.DEFAULT, test);
             failovers += world.invariants.failovers;
             writes += world.invariants.acknowledgedWrites();
-            edges.addAll(world.invariants.edges);
+            transitions.addAll(world.invariants.transitions);
             restarts += world.store.count(EventType.NODE_RESTARTED);
-            clones += world.store.count(EventType.NODE_CLONE_ORDERED);
+            clones += world.store.count(EventType.NODE_CLONE_REQUESTED);
         }
-        if (SEEDS >= USUAL) {
-            // The faults reach what they are to test.
+        if (SEEDS >= DEFAULT_SEEDS) {
+            // Verify that the faults exercise the intended code paths.
             assertThat(failovers).isGreaterThan(SEEDS);
             assertThat(writes).isGreaterThan(100 * SEEDS);
-            assertThat(restarts).as("servers restarted by order").isGreaterThan(SEEDS / 20);
-            assertThat(clones).as("nodes that were to be cloned").isGreaterThan(SEEDS / 50);
-            assertThat(edges).as("edges that were taken").hasSizeGreaterThanOrEqualTo(MOST_EDGES);
+            assertThat(restarts).as("requested restarts that completed").isGreaterThan(SEEDS / 20);
+            assertThat(clones).as("requested clones").isGreaterThan(SEEDS / 50);
+            assertThat(transitions).as("transitions taken").hasSizeGreaterThanOrEqualTo(MIN_COVERED_TRANSITIONS);
         }
     }
 
     /**
-     * Seeds that found a fault once: divergence of a standby that is not synchronous (34), two timelines of one number (38), an
-     * answer that comes after a thaw (162), a primary that became one unseen and stopped (87) or was cut off (956), tries
-     * that gave nobody time (1496, 2337), and a candidate that a late order had fenced (2741). They did so in the world as it was
-     * then. In this one: a node that was promoted soon after it had been down, and was replaced at once, and so on without an
-     * end, because the observers had not yet seen it well again (12, 41, 183, 340, 348).
+     * Seeds that once found a bug. In earlier versions of the simulation: divergence of an asynchronous standby (34),
+     * two timelines with the same ID (38), a response after a process pause (162), a primary that was promoted
+     * unobserved and then stopped (87) or was partitioned (956), attempts that gave no node enough time (1496, 2337),
+     * and a candidate that was fenced by a late command (2741).
+     *
+     * <p>In the current version: an endless series of failovers, because a node was promoted shortly after an outage
+     * and replaced before the observers saw it healthy again (12, 41, 183, 340, 348).
      */
     @ParameterizedTest
     @ValueSource(longs = {12, 34, 38, 41, 87, 162, 183, 340, 348, 956, 1496, 2337, 2741})
-    void staysMended(long seed, TestInfo test) {
-        assertThat(Simulation.run(seed, Options.SOUND, test).invariants.acknowledgedWrites())
+    void passesRegressionSeeds(long seed, TestInfo test) {
+        assertThat(Simulation.run(seed, SimulationOptions.DEFAULT, test)
+                        .invariants
+                        .acknowledgedWrites())
                 .isPositive();
     }
 
-    /** Each way takes up to 200 ms, as long as an observer waits for an answer. */
+    /** One-way latency is up to 200 ms, which equals the observers' check timeout. */
     @Test
-    void keepsAPrimaryThatServesHoweverLateTheObserversHear() {
-        int mistakes = 0;
-        for (long seed = 1; seed <= SLOW_WORLDS; seed++) {
-            World world = new World(seed, Options.SOUND, false);
-            mistakes += world.runSlowly(200, 30_000);
-            assertThat(world.store.record().number().epoch())
+    void keepsServingPrimaryDespiteSlowObserverNetwork() {
+        int falseVerdicts = 0;
+        for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
+            SimulationWorld world = new SimulationWorld(seed, SimulationOptions.DEFAULT, false);
+            falseVerdicts += world.runWithLatency(200, 30_000);
+            assertThat(world.store.record().fencingToken().epoch())
                     .as("the epoch of seed %d", seed)
                     .isEqualTo(1);
         }
-        assertThat(mistakes).isGreaterThan(SLOW_WORLDS);
+        assertThat(falseVerdicts).isGreaterThan(SCENARIO_SEEDS);
     }
 
-    /** It answers the observers meanwhile, and its agent says only that it starts. */
+    /** During recovery the primary passes health checks, and its agent reports only that it is starting. */
     @Test
-    void replacesAPrimaryThatRecoversForLong() {
-        for (long seed = 1; seed <= SLOW_WORLDS; seed++) {
-            World world = new World(seed, Options.SOUND, false);
-            assertThat(world.recoverForLong(60_000))
+    void replacesPrimaryDuringLongCrashRecovery() {
+        for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
+            SimulationWorld world = new SimulationWorld(seed, SimulationOptions.DEFAULT, false);
+            assertThat(world.runLongCrashRecovery(60_000))
                     .as("milliseconds without writes in seed %d", seed)
                     .isLessThan(10_000);
         }
     }
 
-    /** Both let go at about the same time, and the one that wasn't asked for may have a little more of the log. */
+    /** Both standbys detach at about the same time, so the one that is not the target may have slightly more WAL. */
     @Test
-    void theTargetOfAFailoverBecomesPrimaryWhoeverReceivedTheLastWrites() {
-        for (long seed = 1; seed <= SLOW_WORLDS; seed++) {
-            World world = new World(seed, QUORUM, true);
+    void promotesRequestedTargetEvenIfAnotherStandbyIsAhead() {
+        for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
+            SimulationWorld world = new SimulationWorld(seed, QUORUM, true);
             NodeId target = world.nodes.get(1).id;
-            assertThat(world.failOverTo(target)).as(() -> world.story.text()).isEqualTo(target);
-            assertThat(world.store.record().number().epoch())
+            assertThat(world.failOverTo(target)).as(() -> world.trace.text()).isEqualTo(target);
+            assertThat(world.store.record().fencingToken().epoch())
                     .as("the epoch of seed %d", seed)
                     .isEqualTo(2);
         }
     }
 
-    /** @param apart for how many milliseconds the others received nothing; after a second writes no longer count on them */
+    /**
+     * Only ineligible standbys have the last writes.
+     *
+     * @param partitionMillis how long the other standbys received nothing; after one second, writes no longer rely on them
+     */
     @ParameterizedTest
     @ValueSource(longs = {300, 3000})
-    void aStandbyThatMustNotBePromotedHandsOnWhatOnlyItReceived(long apart) {
-        for (long seed = 1; seed <= SLOW_WORLDS; seed++) {
-            World world = new World(seed, QUORUM, false);
-            assertThat(world.losePrimaryAfterWritesThatOnlyTheIneligibleHave(apart))
+    void candidateCatchesUpFromIneligibleStandby(long partitionMillis) {
+        for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
+            SimulationWorld world = new SimulationWorld(seed, QUORUM, false);
+            assertThat(world.crashPrimaryWithOnlyIneligibleStandbysCurrent(partitionMillis))
                     .as("milliseconds without writes in seed %d", seed)
                     .isLessThan(5000);
-            assertThat(world.store.count(EventType.STANDBY_CATCHES_UP)).isPositive();
+            assertThat(world.store.count(EventType.STANDBY_CATCHING_UP)).isPositive();
         }
     }
 
-    /** With the usual lease, and the tick by which another replica notices that it is free. */
+    /** Uses the default lease, plus the tick in which another replica detects that it has expired. */
     @Test
-    void whateverADeadControllerHasBegunAnotherEndsWithinFourSeconds() {
+    void completesFailoverWithinFourSecondsOfControllerCrash() {
         long lease = 2200;
-        for (long seed = 1; seed <= CONTROLLER_WORLDS; seed++) {
+        for (long seed = 1; seed <= CONTROLLER_CRASH_SEEDS; seed++) {
             int step = 1;
-            for (OptionalLong took = afterDeathIn(step, seed, lease);
+            for (OptionalLong took = recoveryTimeAfterCrashInStep(step, seed, lease);
                     took.isPresent();
-                    took = afterDeathIn(step, seed, lease)) {
+                    took = recoveryTimeAfterCrashInStep(step, seed, lease)) {
                 assertThat(took.getAsLong())
-                        .as("milliseconds after the death in step %d of seed %d", step, seed)
+                        .as("milliseconds after the crash in step %d of seed %d", step, seed)
                         .isLessThanOrEqualTo(4000);
                 step++;
             }
@@ -152,34 +165,36 @@ class FailoverSimulationTest {
         }
     }
 
-    private static OptionalLong afterDeathIn(int step, long seed, long lease) {
-        return new World(seed, QUORUM, false).loseControllerInStep(step, lease);
+    private static OptionalLong recoveryTimeAfterCrashInStep(int step, long seed, long lease) {
+        return new SimulationWorld(seed, QUORUM, false).crashControllerInStep(step, lease);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("system")
-    void noticesABrokenRule(BrokenRules broken) {
-        assertThat(violation(new Options(broken.rules(), Options.Check.EPOCH_AND_STEP)))
+    void detectsBrokenRule(BrokenRules broken) {
+        assertThat(firstSafetyViolation(
+                        new SimulationOptions(broken.rules(), SimulationOptions.TokenCheck.EPOCH_AND_STEP)))
                 .isPresent();
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EPOCH_AND_STEP")
     @Tag("system")
-    void noticesAgentsThatObeyOldOrders(Options.Check check) {
-        assertThat(violation(new Options(Rules.SOUND, check))).isPresent();
+    void detectsAgentsThatExecuteStaleCommands(SimulationOptions.TokenCheck check) {
+        assertThat(firstSafetyViolation(new SimulationOptions(FailoverSafetyRules.DEFAULT, check)))
+                .isPresent();
     }
 
-    /** The first promise of safety that is broken; getting stuck doesn't count. */
-    private static Optional<String> violation(Options options) {
-        for (long seed = 1; seed <= MOST_SEEDS_TO_FIND_A_MISTAKE; seed++) {
+    /** Returns the first safety violation. Liveness violations are ignored. */
+    private static Optional<String> firstSafetyViolation(SimulationOptions options) {
+        for (long seed = 1; seed <= MAX_SEEDS_TO_FIND_DEFECT; seed++) {
             try {
-                new World(seed, options, false).run();
-            } catch (InvariantBroken.NotWell stuck) {
-                // Another seed may show more.
-            } catch (InvariantBroken broken) {
-                return Optional.of(broken.toString());
+                new SimulationWorld(seed, options, false).run();
+            } catch (InvariantViolation.LivenessViolation stuck) {
+                // Another seed may reveal a safety violation.
+            } catch (InvariantViolation violation) {
+                return Optional.of(violation.toString());
             }
         }
         return Optional.empty();

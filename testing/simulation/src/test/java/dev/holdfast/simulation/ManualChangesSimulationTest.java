@@ -2,7 +2,7 @@ package dev.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.Rules;
+import dev.holdfast.failover.promotion.FailoverSafetyRules;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.Drift;
 import dev.holdfast.model.replication.FailoverPolicy.Durability;
@@ -22,22 +22,29 @@ class ManualChangesSimulationTest {
 
     private static final int SEEDS = 100;
 
-    private static final Options QUORUM =
-            new Options(Rules.SOUND, Options.Check.EPOCH_AND_STEP, Optional.of(Durability.QUORUM), false);
+    private static final SimulationOptions QUORUM = new SimulationOptions(
+            FailoverSafetyRules.DEFAULT,
+            SimulationOptions.TokenCheck.EPOCH_AND_STEP,
+            Optional.of(Durability.QUORUM),
+            false);
 
-    /** The agent's audit interval, in milliseconds. A primary that is lost sooner takes the evidence with it. */
-    private static final int DETECTION = 1000;
+    /** The agent's audit interval. If the primary fails sooner, the evidence is lost with it. */
+    private static final int DETECTION_MILLIS = 1000;
 
-    /** @param foreignReceiver whether a foreign WAL receiver confirms the writes; otherwise a setting has drifted */
+    /**
+     * Weakens durability, then crashes the primary.
+     *
+     * @param foreignReceiver whether a foreign WAL receiver confirms the writes; otherwise a setting has drifted
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void neverReportsZeroLossAfterLosingAcknowledgedWrites(boolean foreignReceiver) {
         int lossy = 0;
         int restored = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
-            World world = run(seed, started -> weakenAndLosePrimary(started, foreignReceiver));
+            SimulationWorld world = run(seed, started -> weakenAndLosePrimary(started, foreignReceiver));
             lossy += world.invariants.lostWrites > 0 ? 1 : 0;
-            restored += world.store.count(EventType.LOSS_DETERMINED) == 0 ? 1 : 0;
+            restored += world.store.count(EventType.DATA_LOSS_MEASURED) == 0 ? 1 : 0;
         }
         assertThat(lossy).as("seeds that lost writes").isPositive();
         assertThat(restored)
@@ -45,25 +52,25 @@ class ManualChangesSimulationTest {
                 .isPositive();
     }
 
-    private static void weakenAndLosePrimary(World world, boolean foreignReceiver) {
+    private static void weakenAndLosePrimary(SimulationWorld world, boolean foreignReceiver) {
         SimulatedNode primary = world.nodes.getFirst();
-        world.invariants.claimVoided = true;
+        world.invariants.guaranteeVoided = true;
         primary.commitsDoNotWait = !foreignReceiver;
         primary.impersonated = foreignReceiver ? world.nodes.get(1).id : null;
         for (SimulatedNode standby : world.nodes.subList(1, world.nodes.size())) {
             world.network.cut(primary.name, standby.name);
-            world.schedule.after(
-                    world.random.nextInt(4 * DETECTION), () -> world.network.mend(primary.name, standby.name));
+            world.scheduler.after(
+                    world.random.nextInt(4 * DETECTION_MILLIS), () -> world.network.heal(primary.name, standby.name));
         }
-        world.runUntil(world.now() + DETECTION);
+        world.runUntil(world.now() + DETECTION_MILLIS);
         primary.drift = List.of(new Drift(Instant.EPOCH, "weakened", true, true));
-        world.schedule.after(world.random.nextInt(DETECTION), () -> {
+        world.scheduler.after(world.random.nextInt(DETECTION_MILLIS), () -> {
             primary.commitsDoNotWait = false;
             primary.impersonated = null;
             primary.drift = List.of(new Drift(Instant.EPOCH, "weakened", true, false));
         });
         world.runUntil(() -> world.store.count(EventType.DRIFT_DETECTED) > 0);
-        world.runUntil(world.now() + world.random.nextInt(3 * DETECTION));
+        world.runUntil(world.now() + world.random.nextInt(3 * DETECTION_MILLIS));
         primary.crashMachine();
         world.runUntil(() -> world.invariants.failovers > 0);
         primary.boot();
@@ -72,12 +79,12 @@ class ManualChangesSimulationTest {
     @Test
     void replacesRolledBackPrimaryWhateverTheBootOrder() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            World world = run(seed, started -> {
+            SimulationWorld world = run(seed, started -> {
                 started.runUntil(started.now() + 2000);
                 started.nodes.forEach(SimulatedNode::crashMachine);
-                started.invariants.claimVoided = true;
+                started.invariants.guaranteeVoided = true;
                 started.nodes.getFirst().rollBack(10 + started.random.nextInt(30));
-                started.nodes.forEach(node -> started.schedule.after(started.random.nextInt(5000), node::boot));
+                started.nodes.forEach(node -> started.scheduler.after(started.random.nextInt(5000), node::boot));
             });
             assertThat(world.invariants.lostWrites).as("seed %d", seed).isZero();
             assertThat(world.invariants.failovers).as("seed %d", seed).isPositive();
@@ -87,13 +94,13 @@ class ManualChangesSimulationTest {
     @Test
     void neverReportsZeroLossAfterStandbysWereRolledBack() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            World world = run(seed, started -> {
+            SimulationWorld world = run(seed, started -> {
                 started.runUntil(started.now() + 5000);
                 started.nodes.forEach(SimulatedNode::crashMachine);
-                started.invariants.claimVoided = true;
+                started.invariants.guaranteeVoided = true;
                 for (SimulatedNode standby : started.nodes.subList(1, started.nodes.size())) {
                     standby.rollBack(60);
-                    started.schedule.after(started.random.nextInt(5000), standby::boot);
+                    started.scheduler.after(started.random.nextInt(5000), standby::boot);
                 }
                 started.runUntil(() -> started.invariants.failovers > 0);
                 started.nodes.getFirst().boot();
@@ -102,15 +109,15 @@ class ManualChangesSimulationTest {
         }
     }
 
-    private static World run(long seed, Consumer<World> scenario) {
-        World world = new World(seed, QUORUM, true);
+    private static SimulationWorld run(long seed, Consumer<SimulationWorld> scenario) {
+        SimulationWorld world = new SimulationWorld(seed, QUORUM, true);
         try {
-            world.runUntilWell();
+            world.runUntilHealthy();
             scenario.accept(world);
-            world.runUntilWell();
+            world.runUntilHealthy();
             return world;
         } catch (RuntimeException e) {
-            throw new AssertionError("seed " + seed + ": " + e + "\n" + world.story.text(), e);
+            throw new AssertionError("seed " + seed + ": " + e + "\n" + world.trace.text(), e);
         }
     }
 }

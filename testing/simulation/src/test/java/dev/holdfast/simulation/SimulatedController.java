@@ -4,8 +4,8 @@ import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.FailoverSnapshot;
-import dev.holdfast.failover.promotion.FailoverSnapshot.Verification;
-import dev.holdfast.failover.promotion.Order;
+import dev.holdfast.failover.promotion.FailoverSnapshot.WriteVerification;
+import dev.holdfast.failover.promotion.NodeCommand;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
@@ -15,82 +15,82 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A replica of failover-service around the decider of production. It may stall between any two of its steps, or die there and
- * come back knowing nothing.
+ * A simulated failover-service replica that uses the production decider. Between any two steps it may stall, or crash
+ * and restart without its in-memory state.
  */
 final class SimulatedController {
 
     private static final int INTERVAL = 120;
     private static final int NEVER = 0;
 
-    /** As the real one has it, from one question to the next one's answer. */
-    private static final long ANSWER_DUE = INTERVAL + AgentReport.Hearing.ANSWER_TAKES.toMillis();
+    /** The time from one poll to the response to the next poll, as in the real service. */
+    private static final long RESPONSE_DEADLINE = INTERVAL + AgentReport.Freshness.MAX_RESPONSE_TIME.toMillis();
 
-    private record Heard(AgentReport report, long askedAt) {}
+    private record ReceivedReport(AgentReport report, long requestedAt) {}
 
     final String name;
-    private final World world;
+    private final SimulationWorld world;
     private final FailoverDecider decider;
-    private final Map<NodeId, Heard> heard = new HashMap<>();
-    private Optional<Verification> verification = Optional.empty();
+    private final Map<NodeId, ReceivedReport> receivedReports = new HashMap<>();
+    private Optional<WriteVerification> verification = Optional.empty();
     long stalledUntil;
-    private long life;
-    private int stepsToLive = NEVER;
-    private long deathLasts;
-    boolean dead;
+    private long incarnation;
+    private int stepsUntilCrash = NEVER;
+    private long downtime;
+    boolean crashed;
 
-    SimulatedController(World world, String name) {
+    SimulatedController(SimulationWorld world, String name) {
         this.world = world;
         this.name = name;
         this.decider = new FailoverDecider(world.options.rules());
-        begin(world.random.nextInt(INTERVAL));
+        scheduleTick(world.random.nextInt(INTERVAL));
     }
 
-    private void begin(long delay) {
-        long mine = life;
-        world.schedule.after(delay, () -> tick(mine));
+    private void scheduleTick(long delay) {
+        long expectedIncarnation = incarnation;
+        world.scheduler.after(delay, () -> tick(expectedIncarnation));
     }
 
-    private void tick(long mine) {
-        if (mine != life) {
+    private void tick(long expectedIncarnation) {
+        if (expectedIncarnation != incarnation) {
             return;
         }
-        dead = false;
+        crashed = false;
         if (world.now() >= stalledUntil) {
             poll();
             decide();
         }
-        begin(INTERVAL + world.random.nextInt(20));
+        scheduleTick(INTERVAL + world.random.nextInt(20));
     }
 
-    /** It dies in one of its next steps: before or after it has stored a decision, or between two orders. */
-    void dieInStep(int number, long lasts) {
-        stepsToLive = number;
-        deathLasts = lasts;
+    /** Schedules a crash in one of the next steps: before or after storing a decision, or between two commands. */
+    void crashInStep(int number, long duration) {
+        stepsUntilCrash = number;
+        downtime = duration;
     }
 
-    void liveOn() {
-        stepsToLive = NEVER;
+    void cancelCrash() {
+        stepsUntilCrash = NEVER;
     }
 
-    private void die() {
-        world.story.tell(() -> name + " dies for " + deathLasts + " ms");
-        life++;
-        dead = true;
-        heard.clear();
+    private void crash() {
+        world.trace.log(() -> name + " crashes for " + downtime + " ms");
+        incarnation++;
+        crashed = true;
+        receivedReports.clear();
         verification = Optional.empty();
-        begin(deathLasts);
+        scheduleTick(downtime);
     }
 
-    /** Does the work, later when the controller stalls: it goes on from where it was, knowing nothing of it. */
+    /** Runs the work after any stall. The controller then continues without noticing the stall. */
     private void step(long delay, Runnable work) {
-        long mine = life;
-        world.schedule.after(delay, () -> {
-            if (mine != life) {
+        long expectedIncarnation = incarnation;
+        world.scheduler.after(delay, () -> {
+            if (expectedIncarnation != incarnation) {
                 return;
             }
-            if (stepsToLive != NEVER && --stepsToLive == NEVER) {
-                die();
+            if (stepsUntilCrash != NEVER && --stepsUntilCrash == NEVER) {
+                crash();
             } else if (world.now() < stalledUntil) {
                 step(stalledUntil - world.now(), work);
             } else {
@@ -101,39 +101,40 @@ final class SimulatedController {
 
     private void poll() {
         for (SimulatedNode node : world.nodes) {
-            long askedAt = world.now();
-            long mine = life;
-            world.network.send(name, node.name, () -> node.atAgent(() -> answer(node, askedAt, mine)));
+            long requestedAt = world.now();
+            long expectedIncarnation = incarnation;
+            world.network.send(
+                    name, node.name, () -> node.runOnAgent(() -> sendReport(node, requestedAt, expectedIncarnation)));
         }
     }
 
-    private void answer(SimulatedNode node, long askedAt, long asker) {
+    private void sendReport(SimulatedNode node, long requestedAt, long expectedIncarnation) {
         AgentReport report = node.report();
         world.network.send(node.name, name, () -> {
-            Heard before = heard.get(node.id);
-            if (asker == life && (before == null || before.askedAt() <= askedAt)) {
-                heard.put(node.id, new Heard(report, askedAt));
+            ReceivedReport before = receivedReports.get(node.id);
+            if (expectedIncarnation == incarnation && (before == null || before.requestedAt() <= requestedAt)) {
+                receivedReports.put(node.id, new ReceivedReport(report, requestedAt));
             }
         });
     }
 
     private void decide() {
-        if (!world.store.answers(name)) {
+        if (!world.store.canRespondTo(name)) {
             return;
         }
         FailoverSnapshot snapshot = snapshot(world.store.record());
         FailoverDecision decision = decider.decide(snapshot);
-        if (!decision.changes()) {
+        if (!decision.hasChanges()) {
             clearRequest(snapshot);
-            give(decision.orders());
+            send(decision.commands());
             return;
         }
         step(1 + world.random.nextInt(4), () -> {
             if (world.store.put(name, decision)) {
                 clearRequest(snapshot);
-                // Whoever doesn't hear that it is stored gives no orders.
-                if (world.store.answers(name)) {
-                    step(world.random.nextInt(2), () -> give(decision.orders()));
+                // A controller that does not receive the commit confirmation sends no commands.
+                if (world.store.canRespondTo(name)) {
+                    step(world.random.nextInt(2), () -> send(decision.commands()));
                 }
             }
         });
@@ -147,9 +148,11 @@ final class SimulatedController {
 
     private FailoverSnapshot snapshot(PrimaryRecord record) {
         Map<NodeId, AgentReport> reports = new HashMap<>();
-        heard.forEach((node, told) -> {
-            long age = world.now() - told.askedAt();
-            reports.put(node, told.report().with(new AgentReport.Hearing(Duration.ofMillis(age), age > ANSWER_DUE)));
+        receivedReports.forEach((node, received) -> {
+            long age = world.now() - received.requestedAt();
+            reports.put(
+                    node,
+                    received.report().with(new AgentReport.Freshness(Duration.ofMillis(age), age > RESPONSE_DEADLINE)));
         });
         return new FailoverSnapshot(
                 world.store.clock(),
@@ -157,43 +160,44 @@ final class SimulatedController {
                 record,
                 world.members,
                 reports,
-                world.verdict(record.reign().primary()),
+                world.verdict(record.primaryState().primary()),
                 false,
                 verification,
                 world.store.request);
     }
 
-    private void give(List<Order> orders) {
-        orders.forEach(order -> step(0, () -> give(order)));
+    private void send(List<NodeCommand> commands) {
+        commands.forEach(command -> step(0, () -> send(command)));
     }
 
-    private void give(Order order) {
-        if (order instanceof Order.Verify) {
-            verify(order);
+    private void send(NodeCommand command) {
+        if (command instanceof NodeCommand.Verify) {
+            verify(command);
             return;
         }
-        SimulatedNode node = world.node(order.node());
-        long askedAt = world.now();
-        long mine = life;
+        SimulatedNode node = world.node(command.node());
+        long requestedAt = world.now();
+        long expectedIncarnation = incarnation;
         world.network.send(
                 name,
                 node.name,
-                () -> node.atAgent(() -> {
-                    node.obey(order);
-                    answer(node, askedAt, mine);
+                () -> node.runOnAgent(() -> {
+                    node.execute(command);
+                    sendReport(node, requestedAt, expectedIncarnation);
                 }));
     }
 
-    private void verify(Order order) {
-        SimulatedNode node = world.node(order.node());
-        long mine = life;
+    private void verify(NodeCommand command) {
+        SimulatedNode node = world.node(command.node());
+        long expectedIncarnation = incarnation;
         world.network.send(name, node.name, () -> {
-            boolean writes =
-                    !node.frozen && node.couldAcknowledge() && world.now() - world.invariants.lastAcknowledgement < 300;
+            boolean writes = !node.frozen
+                    && node.couldAcknowledge()
+                    && world.now() - world.invariants.lastAcknowledgmentAt < 300;
             world.network.send(node.name, name, () -> {
-                if (mine == life) {
-                    verification = Optional.of(
-                            new Verification(order.number().epoch(), writes, writes ? "read back" : "not written"));
+                if (expectedIncarnation == incarnation) {
+                    verification = Optional.of(new WriteVerification(
+                            command.fencingToken().epoch(), writes, writes ? "read back" : "not written"));
                 }
             });
         });

@@ -3,18 +3,18 @@ package dev.holdfast.simulation;
 import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.AgentReport.Role;
-import dev.holdfast.failover.promotion.Order;
+import dev.holdfast.failover.promotion.NodeCommand;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.replication.DivergedTail;
+import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.replication.DivergedWal;
 import dev.holdfast.model.replication.Drift;
-import dev.holdfast.model.replication.Exposure;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.NodeConditions;
-import dev.holdfast.model.replication.OrderNumber;
-import dev.holdfast.model.replication.Position;
+import dev.holdfast.model.replication.PrimaryState.TimelineStart;
 import dev.holdfast.model.replication.Promotable;
-import dev.holdfast.model.replication.Reign.TimelineStart;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,14 +27,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with PostgreSQL and its agent, as far as failover sees them.
+ * A model of a machine with PostgreSQL and its agent, limited to the behavior that affects failover.
  *
- * <p>The log is a list of rows; a position is a number of rows. PostgreSQL tells histories apart by the numbers of timelines
- * alone, and a promoted node takes the next number it knows of: two nodes may take the same one, as real ones do.
+ * <p>The WAL is a list of rows, and an LSN is a row count. As in PostgreSQL, histories are distinguished only by
+ * timeline ID, and a promoted node takes the next ID that it knows of, so two nodes may choose the same ID.
  */
 final class SimulatedNode {
 
-    /** One row of the log. Its identity is what it is: two nodes may write different rows at the same position. */
+    /** One WAL row. Rows are compared by identity, because two nodes may write different rows at the same position. */
     static final class Row {
         final int timeline;
         final boolean cancelled;
@@ -47,21 +47,21 @@ final class SimulatedNode {
 
     private static final int STREAM_INTERVAL = 20;
 
-    /** How long after the end of a lease, by the machine's own clock, the server is gone at the latest. */
-    private static final int STOP_TAKES = 100;
+    /** The maximum time from lease expiry until the server has stopped, on the machine's clock. */
+    private static final int STOP_DELAY = 100;
 
-    private static final int LEASE_LOOKS = 40;
+    private static final int LEASE_CHECK_INTERVAL = 40;
 
     final NodeId id;
     final String name;
-    private final World world;
+    private final SimulationWorld world;
 
-    /** How fast the machine's own clock goes. */
+    /** The speed of the machine's clock relative to simulated time. */
     private final double clockRate;
 
-    // On disk.
-    private OrderNumber accepted = new OrderNumber(1, 1);
-    final List<Row> log = new ArrayList<>();
+    // Persistent state.
+    private FencingToken accepted = new FencingToken(1, 1);
+    final List<Row> wal = new ArrayList<>();
     private int flushed;
     private int timeline = 1;
     private List<TimelineStart> history = List.of(new TimelineStart(1, Lsn.ZERO));
@@ -71,41 +71,41 @@ final class SimulatedNode {
     private long detachedEpoch;
     private long preparedEpoch;
     private boolean stoppedCleanly;
-    private Synchronous told = Synchronous.NONE;
+    private SyncQuorum configuredQuorum = SyncQuorum.NONE;
     private boolean leased;
-    private final List<DivergedTail> diverged = new ArrayList<>();
-    private @Nullable OrderNumber clonedBy;
-    private @Nullable String restartedFor;
-    long reign;
+    private final List<DivergedWal> diverged = new ArrayList<>();
+    private @Nullable FencingToken clonedBy;
+    private @Nullable String lastRestartId;
+    long generation;
 
-    // In memory.
+    // Volatile state.
     Postgres postgres = Postgres.RUNNING;
     boolean agentUp = true;
-    private boolean off;
+    private boolean poweredOff;
     boolean frozen;
     boolean diskFull;
     boolean hangsOnPromotion;
-    boolean diesOnPromotion;
+    boolean crashesOnPromotion;
     boolean rewindFails;
 
     /** Drift: commits are acknowledged without waiting for the quorum. */
     boolean commitsDoNotWait;
 
-    /** A foreign WAL receiver confirms every write under this standby's name, and keeps nothing. */
+    /** A foreign WAL receiver confirms every write under this standby's name without storing it. */
     @Nullable
     NodeId impersonated;
 
-    /** What the agent has detected. */
+    /** The drift that the agent has detected. */
     List<Drift> drift = List.of();
 
     private boolean rolledBack;
 
-    /** How much longer than usual it takes to start the next time that it does so as the primary, in milliseconds. */
-    long recoversFor;
+    /** The additional time, in milliseconds, that the next start as primary takes. */
+    long recoveryDelay;
 
     private boolean promoting;
     private boolean stopping;
-    private boolean admits = true;
+    private boolean acceptsClients = true;
     private long incarnation;
     private long task;
     private @Nullable NodeId taskUpstream;
@@ -115,10 +115,10 @@ final class SimulatedNode {
     private long agentStartedAt;
     private long leaseUntil;
 
-    /** Up to where the agent has seen the cluster's log go since it was started. */
-    private Optional<Lsn> knownEnd = Optional.empty();
+    /** The highest LSN of the cluster that the agent has seen since it started. */
+    private Optional<Lsn> lastKnownLsn = Optional.empty();
 
-    private Optional<Position> confirmed = Optional.empty();
+    private Optional<WalPosition> confirmed = Optional.empty();
 
     private long settingsTask;
     private final SynchronousCommit commit = new SynchronousCommit();
@@ -126,27 +126,27 @@ final class SimulatedNode {
     private long receivedAt;
     private final List<Runnable> backlog = new ArrayList<>();
 
-    SimulatedNode(World world, String name, double clockRate) {
+    SimulatedNode(SimulationWorld world, String name, double clockRate) {
         this.world = world;
         this.name = name;
         this.clockRate = clockRate;
         this.id = new NodeId(name);
     }
 
-    void startAsPrimary(Synchronous synchronous) {
+    void startAsPrimary(SyncQuorum syncQuorum) {
         role = Role.PRIMARY;
-        told = synchronous;
-        commit.start(synchronous, 0);
+        configuredQuorum = syncQuorum;
+        commit.start(syncQuorum, 0);
     }
 
     void startFollowing(SimulatedNode primary) {
         upstream = primary;
-        world.schedule.after(world.random.nextInt(LEASE_LOOKS), this::watchLeaseForever);
-        // Staggered, so that the nodes' timers don't go in step.
-        world.schedule.after(world.random.nextInt(STREAM_INTERVAL), this::streamForever);
+        world.scheduler.after(world.random.nextInt(LEASE_CHECK_INTERVAL), this::checkLeasePeriodically);
+        // Stagger the timers so that the nodes do not run in lockstep.
+        world.scheduler.after(world.random.nextInt(STREAM_INTERVAL), this::streamPeriodically);
     }
 
-    /** Runs the work, or keeps it until the thaw. */
+    /** Runs the work, or defers it while the node is frozen. */
     private void run(Runnable work) {
         if (frozen) {
             backlog.add(work);
@@ -155,12 +155,12 @@ final class SimulatedNode {
         }
     }
 
-    private void later(long millis, Runnable work) {
-        long life = incarnation;
-        world.schedule.after(
+    private void runLater(long millis, Runnable work) {
+        long expectedIncarnation = incarnation;
+        world.scheduler.after(
                 millis,
                 () -> run(() -> {
-                    if (life == incarnation) {
+                    if (expectedIncarnation == incarnation) {
                         work.run();
                     }
                 }));
@@ -175,29 +175,29 @@ final class SimulatedNode {
                 && source != null
                 && source == receivesFrom
                 && SynchronousCommit.isConnected(world.now(), receivedAt);
-        boolean leads = role == Role.PRIMARY && postgres == Postgres.RUNNING && commit.isSettled();
+        boolean isPrimary = role == Role.PRIMARY && postgres == Postgres.RUNNING && commit.isSettled();
         return new AgentReport(
                 id,
                 accepted,
                 postgres,
                 role,
                 promotable(),
-                new AgentReport.LogEnd(
+                new AgentReport.WalEnd(
                         stoppedCleanly,
                         postgres == Postgres.RUNNING || stoppedCleanly
-                                ? new Position(timeline, new Lsn(flushed))
-                                : new Position(0, Lsn.ZERO),
+                                ? new WalPosition(timeline, new Lsn(flushed))
+                                : new WalPosition(0, Lsn.ZERO),
                         history.getLast().at(),
                         Optional.empty()),
                 streams ? Optional.of(Objects.requireNonNull(source).id) : Optional.empty(),
-                leads
+                isPrimary
                         ? Optional.of(new AgentReport.Sender(
-                                commit.inForce(), new Lsn(commit.since()), commit.connected(world.now())))
+                                commit.effective(), new Lsn(commit.since()), commit.connected(world.now())))
                         : Optional.empty(),
                 new AgentReport.Clock(Long.toString(instance), Duration.ofMillis(clock() - agentStartedAt)),
-                new Exposure(
+                new DataLossExposure(
                         leased ? Optional.of(Duration.ofMillis(Math.max(0, leaseUntil - clock()))) : Optional.empty(),
-                        knownEnd,
+                        lastKnownLsn,
                         diverged,
                         drift,
                         new NodeConditions(
@@ -206,23 +206,23 @@ final class SimulatedNode {
                                 List.of(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                confirmed(leads))),
-                new AgentReport.Upkeep(
+                                confirmed(isPrimary))),
+                new AgentReport.MaintenanceState(
                         Optional.ofNullable(clonedBy),
-                        postgres == Postgres.RUNNING ? Optional.ofNullable(restartedFor) : Optional.empty(),
+                        postgres == Postgres.RUNNING ? Optional.ofNullable(lastRestartId) : Optional.empty(),
                         Optional.empty(),
                         Set.of()),
-                new AgentReport.Hearing(Duration.ZERO, false));
+                new AgentReport.Freshness(Duration.ZERO, false));
     }
 
-    private Optional<Position> confirmed(boolean leads) {
-        if (leads) {
-            commit.inForce()
+    private Optional<WalPosition> confirmed(boolean isPrimary) {
+        if (isPrimary) {
+            commit.effective()
                     .confirmedBy(commit.connected(world.now()))
                     .filter(lsn -> confirmed
                             .filter(highest -> highest.timeline() == timeline && lsn.isBefore(highest.flushed()))
                             .isEmpty())
-                    .ifPresent(lsn -> confirmed = Optional.of(new Position(timeline, lsn)));
+                    .ifPresent(lsn -> confirmed = Optional.of(new WalPosition(timeline, lsn)));
         }
         return confirmed;
     }
@@ -239,8 +239,8 @@ final class SimulatedNode {
         return (long) (world.now() * clockRate);
     }
 
-    /** Work of the agent: not done while the machine is down, and done late when it was frozen. */
-    void atAgent(Runnable work) {
+    /** Runs work on the agent. It is dropped while the agent is down, and deferred while the node is frozen. */
+    void runOnAgent(Runnable work) {
         run(() -> {
             if (agentUp) {
                 work.run();
@@ -248,108 +248,113 @@ final class SimulatedNode {
         });
     }
 
-    /** Answers an observer: late when it was frozen, and never while the machine is down. A server that recovers answers too. */
-    void check(Consumer<ProbeOutcome> answer) {
+    /**
+     * Responds to a health check: late if the node is frozen, and never if it is powered off. A server in recovery also
+     * responds.
+     */
+    void check(Consumer<ProbeOutcome> callback) {
         run(() -> {
-            if (!off) {
-                boolean listens =
-                        postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && !isResynchronising());
-                answer.accept(listens ? ProbeOutcome.SUCCESS : ProbeOutcome.REFUSED);
+            if (!poweredOff) {
+                boolean listens = postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && !isResyncing());
+                callback.accept(listens ? ProbeOutcome.SUCCESS : ProbeOutcome.REFUSED);
             }
         });
     }
 
-    void obey(Order order) {
-        OrderNumber number = order.number();
-        if (world.options.agentsCheck(number, accepted)) {
-            world.story.tell(() -> name + " refuses " + order + ", it has accepted " + accepted);
+    void execute(NodeCommand order) {
+        FencingToken token = order.fencingToken();
+        if (world.options.isStale(token, accepted)) {
+            world.trace.log(() -> name + " rejects " + order + "; its accepted token is " + accepted);
             return;
         }
-        if (number.compareTo(accepted) > 0) {
-            accepted = number;
+        if (token.compareTo(accepted) > 0) {
+            accepted = token;
         }
         switch (order) {
-            case Order.Create ignored -> throw new IllegalStateException("the simulated cluster has a primary");
-            case Order.Detach ignored -> detach(number);
-            case Order.Prepare ignored -> prepare(number);
-            case Order.Promote promote -> promote(promote);
-            case Order.Follow follow -> follow(world.node(follow.upstream()), number, Optional.empty());
-            case Order.Reinitialise clone ->
+            case NodeCommand.Create ignored ->
+                throw new IllegalStateException("Create is not simulated: the cluster already has a primary");
+            case NodeCommand.Detach ignored -> detach(token);
+            case NodeCommand.Prepare ignored -> prepare(token);
+            case NodeCommand.Promote promote -> promote(promote);
+            case NodeCommand.Follow follow -> follow(world.node(follow.upstream()), token, Optional.empty());
+            case NodeCommand.Reinitialize clone ->
                 follow(
                         world.node(clone.upstream()),
-                        number,
-                        Optional.of(clone.since().orElse(new OrderNumber(number.epoch(), 0))));
-            case Order.DropSlots ignored -> throw new IllegalStateException("the simulated cluster keeps its nodes");
-            case Order.Configure ignored ->
-                throw new IllegalStateException("the simulated cluster declares no parameters");
-            case Order.Restart restart -> restart(restart.id());
-            case Order.Fence fence -> fence(fence.mode());
-            case Order.Resume resume -> {
+                        token,
+                        Optional.of(clone.since().orElse(new FencingToken(token.epoch(), 0))));
+            case NodeCommand.DropSlots ignored ->
+                throw new IllegalStateException("DropSlots is not simulated: the cluster never removes nodes");
+            case NodeCommand.Configure ignored ->
+                throw new IllegalStateException("Configure is not simulated: the cluster declares no parameters");
+            case NodeCommand.Restart restart -> restart(restart.id());
+            case NodeCommand.Fence fence -> fence(fence.mode());
+            case NodeCommand.Resume resume -> {
                 if (resume.minimumPosition().filter(this::detectsRollback).isEmpty()) {
                     resume();
                 }
             }
-            case Order.Synchronise synchronise -> synchronise(synchronise.synchronous());
-            case Order.Lease lease -> takeLease(lease);
-            case Order.Release ignored -> {
+            case NodeCommand.Synchronize command -> applyQuorum(command.syncQuorum());
+            case NodeCommand.Lease lease -> acquireLease(lease);
+            case NodeCommand.Release ignored -> {
                 if (role == Role.PRIMARY) {
                     leased = false;
                 }
             }
-            case Order.Verify ignored -> throw new IllegalStateException("agents verify nothing");
+            case NodeCommand.Verify ignored ->
+                throw new IllegalStateException("Verify is simulated by the controller, not by the agent");
         }
     }
 
-    private void takeLease(Order.Lease lease) {
-        boolean leads = role == Role.PRIMARY
+    private void acquireLease(NodeCommand.Lease lease) {
+        boolean isPrimary = role == Role.PRIMARY
                 || promoting
-                || (detached && detachedEpoch == lease.number().epoch());
-        boolean isMine = lease.instance().equals(Long.toString(instance));
+                || (detached && detachedEpoch == lease.fencingToken().epoch());
+        boolean isForThisInstance = lease.instance().equals(Long.toString(instance));
         long until = agentStartedAt + lease.until().toMillis();
-        if (leads && isMine && until > clock()) {
+        if (isPrimary && isForThisInstance && until > clock()) {
             if (!leased) {
-                world.story.tell(() -> name + " takes a lease");
+                world.trace.log(() -> name + " acquires a lease");
             }
             leased = true;
             leaseUntil = Math.max(leaseUntil, until);
         }
     }
 
-    /** Done by the agent, and by its watchdog when there is no agent. */
-    private void watchLeaseForever() {
-        run(this::endWithLease);
-        world.schedule.after(LEASE_LOOKS, this::watchLeaseForever);
+    /** Enforces the lease. The agent does this, or its watchdog while the agent is down. */
+    private void checkLeasePeriodically() {
+        run(this::stopIfLeaseExpired);
+        world.scheduler.after(LEASE_CHECK_INTERVAL, this::checkLeasePeriodically);
     }
 
-    private boolean endWithLease() {
-        boolean over = leased && role == Role.PRIMARY && clock() >= leaseUntil + STOP_TAKES - LEASE_LOOKS;
-        if (over && (postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && !isResynchronising()))) {
-            world.story.tell(() -> name + "'s lease has run out");
+    private boolean stopIfLeaseExpired() {
+        boolean expired = leased && role == Role.PRIMARY && clock() >= leaseUntil + STOP_DELAY - LEASE_CHECK_INTERVAL;
+        if (expired && (postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && !isResyncing()))) {
+            world.trace.log(() -> name + "'s lease has expired");
             stopPostgres(agentUp ? Postgres.FENCED : Postgres.CRASHED);
         }
-        return over;
+        return expired;
     }
 
-    private void detach(OrderNumber number) {
-        if (role == Role.PRIMARY || promoting || isResynchronising()) {
+    private void detach(FencingToken token) {
+        if (role == Role.PRIMARY || promoting || isResyncing()) {
             return;
         }
         leased = false;
         if (!detached) {
-            world.story.tell(() -> name + " detaches at " + flushed + " of timeline " + timeline);
+            world.trace.log(() -> name + " detaches at " + flushed + " of timeline " + timeline);
         }
         upstream = null;
         task++;
         detached = true;
-        detachedEpoch = number.epoch();
+        detachedEpoch = token.epoch();
         if (postgres == Postgres.FENCED) {
             start();
         }
     }
 
-    private void prepare(OrderNumber number) {
+    private void prepare(FencingToken token) {
         if (role == Role.STANDBY && !promoting && upstream != null && postgres == Postgres.RUNNING) {
-            preparedEpoch = number.epoch();
+            preparedEpoch = token.epoch();
         }
     }
 
@@ -357,79 +362,81 @@ final class SimulatedNode {
         return detached ? detachedEpoch == epoch : preparedEpoch == epoch;
     }
 
-    private void promote(Order.Promote order) {
+    private void promote(NodeCommand.Promote command) {
         if (role == Role.PRIMARY
                 || promoting
-                || !isPromotableIn(order.number().epoch())
+                || !isPromotableIn(command.fencingToken().epoch())
                 || (leased && clock() >= leaseUntil)
                 || postgres != Postgres.RUNNING) {
             return;
         }
         promoting = true;
-        if (diesOnPromotion) {
-            diesOnPromotion = false;
-            later(10, this::crashPostgres);
+        if (crashesOnPromotion) {
+            crashesOnPromotion = false;
+            runLater(10, this::crashPostgres);
         }
-        world.story.tell(
-                () -> name + " begins its promotion in epoch " + order.number().epoch());
-        later(hangsOnPromotion ? 6000 : 50 + world.random.nextInt(100), () -> {
+        world.trace.log(() -> name + " begins its promotion in epoch "
+                + command.fencingToken().epoch());
+        runLater(hangsOnPromotion ? 6000 : 50 + world.random.nextInt(100), () -> {
             if (!promoting) {
                 return;
             }
             promoting = false;
             detached = false;
             role = Role.PRIMARY;
-            flushed = log.size();
+            flushed = wal.size();
             int next = timeline + 1;
             List<TimelineStart> starts = new ArrayList<>(history);
-            starts.add(new TimelineStart(next, new Lsn(log.size())));
+            starts.add(new TimelineStart(next, new Lsn(wal.size())));
             history = List.copyOf(starts);
             timeline = next;
-            told = order.synchronous();
-            commit.start(told, log.size());
-            admits = true;
-            reign = world.nextReign();
-            world.story.tell(
-                    () -> name + " is primary on timeline " + timeline + " from " + log.size() + " with " + told);
-            world.invariants.promoted(this, order.number().epoch());
+            configuredQuorum = command.syncQuorum();
+            commit.start(configuredQuorum, wal.size());
+            acceptsClients = true;
+            generation = world.nextGeneration();
+            world.trace.log(() ->
+                    name + " is primary on timeline " + timeline + " from " + wal.size() + " with " + configuredQuorum);
+            world.invariants.onPromoted(this, command.fencingToken().epoch());
         });
     }
 
-    private boolean isResynchronising() {
+    private boolean isResyncing() {
         return postgres == Postgres.STARTING && taskUpstream != null;
     }
 
-    /** Whether the data directory can say nothing for itself, so that nobody counts on it. */
-    boolean vouchesForNothing() {
-        return isResynchronising();
+    /** Returns whether the data directory is being replaced, so that no decision relies on it. */
+    boolean hasUnusableData() {
+        return isResyncing();
     }
 
-    /** @param cloneSince from which number on a clone of this epoch is new enough; empty: none is needed */
-    private void follow(SimulatedNode source, OrderNumber number, Optional<OrderNumber> cloneSince) {
+    /**
+     * Makes the node a standby of {@code source}.
+     *
+     * @param cloneSince the lowest token of this epoch at which an existing clone is sufficient; empty if no clone is
+     *     required
+     */
+    private void follow(SimulatedNode source, FencingToken token, Optional<FencingToken> cloneSince) {
         if (source == this || promoting) {
             return;
         }
-        boolean anew = cloneSince.isPresent();
-        OrderNumber by = clonedBy;
+        boolean reclone = cloneSince.isPresent();
+        FencingToken by = clonedBy;
         boolean clonedAlready = by != null
-                && by.epoch() == number.epoch()
+                && by.epoch() == token.epoch()
                 && cloneSince.filter(since -> by.compareTo(since) < 0).isEmpty();
-        if (isResynchronising()
-                && source.id.equals(taskUpstream)
-                && taskEpoch == number.epoch()
-                && (!anew || cloning)) {
+        if (isResyncing() && source.id.equals(taskUpstream) && taskEpoch == token.epoch() && (!reclone || cloning)) {
             return;
         }
         detached = false;
         preparedEpoch = 0;
         leased = false;
-        if (anew && !clonedAlready) {
-            resynchronise(source, number, true);
-        } else if (role == Role.PRIMARY || isResynchronising()) {
-            resynchronise(source, number, cloning && isResynchronising());
+        if (reclone && !clonedAlready) {
+            resync(source, token, true);
+        } else if (role == Role.PRIMARY || isResyncing()) {
+            resync(source, token, cloning && isResyncing());
         } else {
             if (upstream != source) {
-                world.story.tell(() -> name + " follows " + source.name);
+                world.trace.log(() -> name + " follows " + source.name);
             }
             upstream = source;
             if (postgres == Postgres.FENCED || postgres == Postgres.STOPPED) {
@@ -438,67 +445,67 @@ final class SimulatedNode {
         }
     }
 
-    /** Stops, and becomes a standby of the source once it has rewound or cloned. */
-    private void resynchronise(SimulatedNode source, OrderNumber number, boolean anew) {
+    /** Stops the server, rewinds or clones it, and starts it as a standby of the source. */
+    private void resync(SimulatedNode source, FencingToken token, boolean reclone) {
         stopPostgres(Postgres.STARTING);
         role = Role.STANDBY;
         upstream = source;
         taskUpstream = source.id;
-        taskEpoch = number.epoch();
-        cloning = anew;
-        long mine = ++task;
-        world.story.tell(() -> name + (anew ? " clones " : " rewinds to ") + source.name);
-        later(100 + world.random.nextInt(300), () -> copyFrom(source, number, anew, mine));
+        taskEpoch = token.epoch();
+        cloning = reclone;
+        long current = ++task;
+        world.trace.log(() -> name + (reclone ? " clones " : " rewinds to ") + source.name);
+        runLater(100 + world.random.nextInt(300), () -> copyFrom(source, token, reclone, current));
     }
 
-    private void copyFrom(SimulatedNode source, OrderNumber number, boolean anew, long mine) {
-        if (mine != task) {
+    private void copyFrom(SimulatedNode source, FencingToken token, boolean reclone, long current) {
+        if (current != task) {
             return;
         }
         boolean possible = source.postgres == Postgres.RUNNING
                 && source.role == Role.PRIMARY
                 && !source.frozen
                 && !diskFull
-                && world.network.reaches(name, source.name)
-                && world.network.reaches(source.name, name);
+                && world.network.canReach(name, source.name)
+                && world.network.canReach(source.name, name);
         if (!possible) {
-            later(200, () -> copyFrom(source, number, anew, mine));
+            runLater(200, () -> copyFrom(source, token, reclone, current));
             return;
         }
-        if (!anew && rewindFails) {
-            resynchronise(source, number, true);
+        if (!reclone && rewindFails) {
+            resync(source, token, true);
             return;
         }
-        if (anew || !isOnHistoryOf(source)) {
-            // pg_rewind finds nothing to do when the timelines have the same number; only a clone is above doubt.
-            if (anew || timeline != source.timeline) {
-                measureWhatIsLost(source, number);
-                log.clear();
-                log.addAll(source.log);
-                flushed = log.size();
+        if (reclone || !isOnHistoryOf(source)) {
+            // pg_rewind does nothing if the timeline IDs are equal, so only a clone is safe in that case.
+            if (reclone || timeline != source.timeline) {
+                recordDivergedWal(source, token);
+                wal.clear();
+                wal.addAll(source.wal);
+                flushed = wal.size();
                 timeline = source.timeline;
                 history = source.history;
             }
         }
-        if (anew) {
-            clonedBy = number;
+        if (reclone) {
+            clonedBy = token;
         }
         taskUpstream = null;
         cloning = false;
         postgres = Postgres.RUNNING;
-        world.story.tell(() -> name + " is a standby of " + source.name + " again, at " + flushed);
+        world.trace.log(() -> name + " is a standby of " + source.name + " again, at " + flushed);
     }
 
-    /** Where the timelines have the same number, nobody can tell where they parted. */
-    private void measureWhatIsLost(SimulatedNode source, OrderNumber number) {
+    /** Records the diverged WAL. If the timeline IDs are equal, the fork point cannot be determined. */
+    private void recordDivergedWal(SimulatedNode source, FencingToken token) {
         int shared = 0;
-        while (shared < Math.min(log.size(), source.log.size()) && log.get(shared) == source.log.get(shared)) {
+        while (shared < Math.min(wal.size(), source.wal.size()) && wal.get(shared) == source.wal.get(shared)) {
             shared++;
         }
-        Optional<DivergedTail.Extent> extent = timeline == source.timeline
+        Optional<DivergedWal.Extent> extent = timeline == source.timeline
                 ? Optional.empty()
-                : Optional.of(new DivergedTail.Extent(new Lsn(shared), new Lsn(log.size()), log.size() - shared));
-        diverged.add(new DivergedTail(number.epoch(), extent, Optional.of("kept")));
+                : Optional.of(new DivergedWal.Extent(new Lsn(shared), new Lsn(wal.size()), wal.size() - shared));
+        diverged.add(new DivergedWal(token.epoch(), extent, Optional.of("retained")));
     }
 
     private boolean isOnHistoryOf(SimulatedNode source) {
@@ -513,24 +520,27 @@ final class SimulatedNode {
         return false;
     }
 
-    private void fence(Order.Mode mode) {
-        if (postgres == Postgres.FENCED || stopping || isResynchronising() || promoting) {
+    private void fence(NodeCommand.ShutdownMode mode) {
+        if (postgres == Postgres.FENCED || stopping || isResyncing() || promoting) {
             return;
         }
-        if (mode == Order.Mode.FAST && postgres == Postgres.RUNNING && role == Role.PRIMARY && !diskFull) {
-            world.story.tell(() -> name + " stops");
+        if (mode == NodeCommand.ShutdownMode.FAST
+                && postgres == Postgres.RUNNING
+                && role == Role.PRIMARY
+                && !diskFull) {
+            world.trace.log(() -> name + " stops");
             stopping = true;
             commit.endSessions();
-            log.add(new Row(timeline, false));
-            flushed = log.size();
-            later(60 + world.random.nextInt(100), () -> {
+            wal.add(new Row(timeline, false));
+            flushed = wal.size();
+            runLater(60 + world.random.nextInt(100), () -> {
                 stopPostgres(Postgres.FENCED);
                 stoppedCleanly = true;
-                world.story.tell(() -> name + " has stopped cleanly at " + flushed);
+                world.trace.log(() -> name + " has stopped cleanly at " + flushed);
             });
             return;
         }
-        world.story.tell(() -> name + " is fenced");
+        world.trace.log(() -> name + " is fenced");
         boolean clean = stoppedCleanly && postgres == Postgres.STOPPED;
         stopPostgres(Postgres.FENCED);
         stoppedCleanly = clean;
@@ -538,17 +548,18 @@ final class SimulatedNode {
 
     /** Replaces the data directory of a stopped node with an older copy. */
     void rollBack(int rows) {
-        world.story.tell(() -> name + " is rolled back by " + rows + " rows");
+        world.trace.log(() -> name + " is rolled back by " + rows + " rows");
         flushed = Math.max(0, flushed - rows);
-        log.subList(flushed, log.size()).clear();
+        wal.subList(flushed, wal.size()).clear();
         rolledBack = true;
     }
 
-    private boolean detectsRollback(Position minimum) {
+    private boolean detectsRollback(WalPosition minimum) {
         boolean behind = role == Role.PRIMARY
                 && (timeline < minimum.timeline() || flushed < minimum.flushed().value());
         if (behind && !rolledBack) {
-            throw new InvariantBroken(name + " at " + flushed + " would be taken for rolled back from " + minimum);
+            throw new InvariantViolation(
+                    name + " at " + flushed + " would be falsely detected as rolled back from " + minimum);
         }
         if (behind) {
             drift = List.of(new Drift(Instant.EPOCH, "rolled back", true, false));
@@ -567,9 +578,9 @@ final class SimulatedNode {
         }
     }
 
-    /** Once for each id, whichever order asks for it. */
+    /** Restarts the server once for each ID, regardless of which command requests it. */
     private void restart(String id) {
-        if (id.equals(restartedFor)
+        if (id.equals(lastRestartId)
                 || promoting
                 || stopping
                 || postgres == Postgres.FENCED
@@ -577,29 +588,32 @@ final class SimulatedNode {
                 || diskFull) {
             return;
         }
-        restartedFor = id;
-        world.story.tell(() -> name + " restarts for " + id);
+        lastRestartId = id;
+        world.trace.log(() -> name + " restarts for " + id);
         start();
     }
 
-    /** Every WAL sender takes the settings up at its own time: until all have, the older ones release waiting commits too. */
-    private void synchronise(Synchronous synchronous) {
+    /**
+     * Each WAL sender applies new settings independently. Until all have, the old settings can also release waiting
+     * commits.
+     */
+    private void applyQuorum(SyncQuorum syncQuorum) {
         if (role != Role.PRIMARY || promoting) {
             return;
         }
-        if (told.equals(synchronous)) {
+        if (configuredQuorum.equals(syncQuorum)) {
             return;
         }
-        told = synchronous;
+        configuredQuorum = syncQuorum;
         if (postgres != Postgres.RUNNING) {
             return;
         }
-        commit.tell(synchronous);
-        world.story.tell(() -> name + " is told " + synchronous);
-        long mine = ++settingsTask;
-        later(1 + world.random.nextInt(30), () -> {
-            if (mine == settingsTask) {
-                commit.settle(log.size());
+        commit.reconfigure(syncQuorum);
+        world.trace.log(() -> name + " is configured with " + syncQuorum);
+        long current = ++settingsTask;
+        runLater(1 + world.random.nextInt(30), () -> {
+            if (current == settingsTask) {
+                commit.settle(wal.size());
             }
         });
     }
@@ -608,25 +622,25 @@ final class SimulatedNode {
 
     private void start() {
         stopPostgres(Postgres.STARTING);
-        world.story.tell(() -> name + " starts as " + role);
-        later(100 + world.random.nextInt(150) + (role == Role.PRIMARY ? recoversFor : 0), this::started);
+        world.trace.log(() -> name + " starts as " + role);
+        runLater(100 + world.random.nextInt(150) + (role == Role.PRIMARY ? recoveryDelay : 0), this::finishStartup);
     }
 
-    private void started() {
+    private void finishStartup() {
         if (postgres != Postgres.STARTING) {
             return;
         }
         if (diskFull) {
-            later(200, this::started);
+            runLater(200, this::finishStartup);
             return;
         }
         postgres = Postgres.RUNNING;
         stoppedCleanly = false;
         if (role == Role.PRIMARY) {
-            recoversFor = 0;
-            commit.start(told, log.size());
+            recoveryDelay = 0;
+            commit.start(configuredQuorum, wal.size());
             // Rows that were written before the crash and never acknowledged are visible now.
-            admits = false;
+            acceptsClients = false;
         }
     }
 
@@ -639,17 +653,17 @@ final class SimulatedNode {
         taskUpstream = null;
         commit.stop();
         receivesFrom = null;
-        while (log.size() > flushed) {
-            log.removeLast();
+        while (wal.size() > flushed) {
+            wal.removeLast();
         }
     }
 
     void crashPostgres() {
         if (postgres == Postgres.RUNNING || (postgres == Postgres.STARTING && taskUpstream == null)) {
-            world.story.tell(() -> name + "'s PostgreSQL exits");
+            world.trace.log(() -> name + "'s PostgreSQL exits");
             stopPostgres(Postgres.CRASHED);
             if (role == Role.STANDBY && agentUp) {
-                world.schedule.after(
+                world.scheduler.after(
                         300,
                         () -> run(() -> {
                             if (agentUp && postgres == Postgres.CRASHED && role == Role.STANDBY) {
@@ -661,17 +675,17 @@ final class SimulatedNode {
     }
 
     void crashMachine() {
-        world.story.tell(() -> name + " loses power");
+        world.trace.log(() -> name + " loses power");
         backlog.clear();
         frozen = false;
         agentUp = false;
-        off = true;
-        leaseUntil = 0; // It was of another start of the machine.
-        boolean resynchronising = isResynchronising();
+        poweredOff = true;
+        leaseUntil = 0; // The lease belonged to the previous boot.
+        boolean resyncing = isResyncing();
         NodeId source = taskUpstream;
-        stopPostgres(resynchronising ? Postgres.STARTING : Postgres.STOPPED);
-        if (resynchronising) {
-            // Half a data directory stays half a data directory.
+        stopPostgres(resyncing ? Postgres.STARTING : Postgres.STOPPED);
+        if (resyncing) {
+            // An incomplete data directory remains incomplete after the crash.
             taskUpstream = source;
             taskEpoch = -1;
         }
@@ -681,56 +695,59 @@ final class SimulatedNode {
         if (agentUp) {
             return;
         }
-        world.story.tell(() -> name + " boots");
+        world.trace.log(() -> name + " boots");
         startAgent();
     }
 
-    /** The server goes on without it, until its lease runs out if it needs one. */
+    /** Kills the agent. The server keeps running until its lease, if it needs one, expires. */
     void killAgent() {
         if (agentUp) {
-            world.story.tell(() -> name + "'s agent dies");
+            world.trace.log(() -> name + "'s agent crashes");
             agentUp = false;
         }
     }
 
     void restartAgent() {
         if (!agentUp) {
-            world.story.tell(() -> name + "'s agent is back");
+            world.trace.log(() -> name + "'s agent restarts");
             startAgent();
         }
     }
 
     private void startAgent() {
         agentUp = true;
-        off = false;
+        poweredOff = false;
         instance++;
         agentStartedAt = clock();
         confirmed = Optional.empty();
 
-        knownEnd = Optional.empty();
+        lastKnownLsn = Optional.empty();
         if (role == Role.STANDBY && (postgres == Postgres.STOPPED || postgres == Postgres.CRASHED)) {
             start();
         }
     }
 
     void freeze() {
-        world.story.tell(() -> name + " freezes");
+        world.trace.log(() -> name + " freezes");
         frozen = true;
     }
 
     void thaw() {
         if (frozen) {
-            world.story.tell(() -> name + " thaws");
+            world.trace.log(() -> name + " thaws");
             frozen = false;
-            // The clock is the first thing that is looked at, which ADR 14 doesn't promise of real machines.
-            endWithLease();
+            // The lease is checked first after a pause, which ADR 14 does not guarantee on real machines.
+            stopIfLeaseExpired();
             List<Runnable> late = List.copyOf(backlog);
             backlog.clear();
             late.forEach(this::run);
         }
     }
 
-    /** A client writes one row here, if it is let. Some give up waiting, which PostgreSQL answers as a success with a warning. */
+    /**
+     * Writes one row if the node accepts writes. Some clients cancel the wait, which PostgreSQL reports as success with
+     * a warning.
+     */
     void write() {
         run(() -> {
             if (role != Role.PRIMARY || postgres != Postgres.RUNNING || stopping) {
@@ -740,95 +757,101 @@ final class SimulatedNode {
                 crashPostgres();
                 return;
             }
-            if (!admits) {
-                admits = commit.hasCaughtUp();
+            if (!acceptsClients) {
+                acceptsClients = commit.hasCaughtUp();
                 return;
             }
-            if (endWithLease()) {
+            if (stopIfLeaseExpired()) {
                 return;
             }
             Row row = new Row(timeline, world.random.nextInt(40) == 0);
-            log.add(row);
-            flushed = log.size();
-            knownEnd = Optional.of(new Lsn(flushed));
+            wal.add(row);
+            flushed = wal.size();
+            lastKnownLsn = Optional.of(new Lsn(flushed));
             if (commitsDoNotWait) {
-                world.invariants.acknowledged(this, row, log.size());
+                world.invariants.onAcknowledged(this, row, wal.size());
             } else if (!row.cancelled) {
-                commit.await(new SynchronousCommit.Session(row, log.size()));
+                commit.await(new SynchronousCommit.Session(row, wal.size()));
             }
             NodeId name = impersonated;
             if (name != null) {
-                commit.hear(name, log.size(), world.now());
+                commit.recordFlush(name, wal.size(), world.now());
             }
-            release();
+            acknowledgeCommits();
         });
     }
 
-    private void release() {
-        commit.released().forEach(session -> world.invariants.acknowledged(this, session.row(), session.end()));
+    private void acknowledgeCommits() {
+        commit.releaseSessions()
+                .forEach(session -> world.invariants.onAcknowledged(this, session.row(), session.end()));
     }
 
-    private void streamForever() {
-        run(this::askForMore);
-        world.schedule.after(STREAM_INTERVAL, this::streamForever);
+    private void streamPeriodically() {
+        run(this::requestWal);
+        world.scheduler.after(STREAM_INTERVAL, this::streamPeriodically);
     }
 
-    private void askForMore() {
+    private void requestWal() {
         SimulatedNode source = upstream;
         if (source == null || role != Role.STANDBY || postgres != Postgres.RUNNING || diskFull) {
             return;
         }
-        int from = log.size();
+        int from = wal.size();
         int end = flushed;
-        int on = timeline;
-        long life = incarnation;
-        long sourceLife = source.incarnation;
+        int streamTimeline = timeline;
+        long expectedIncarnation = incarnation;
+        long sourceIncarnation = source.incarnation;
         world.network.send(
                 name,
                 source.name,
                 () -> source.run(() -> {
-                    if (source.incarnation == sourceLife) {
-                        source.stream(this, from, end, on, life);
+                    if (source.incarnation == sourceIncarnation) {
+                        source.stream(this, from, end, streamTimeline, expectedIncarnation);
                     }
                 }));
     }
 
-    private void stream(SimulatedNode standby, int from, int end, int on, long life) {
-        if (postgres != Postgres.RUNNING || (role != Role.PRIMARY && !feeds(from, on))) {
+    private void stream(SimulatedNode standby, int from, int end, int streamTimeline, long expectedIncarnation) {
+        if (postgres != Postgres.RUNNING || (role != Role.PRIMARY && !canStreamToStandby(from, streamTimeline))) {
             return;
         }
-        if (from > flushed || !isMine(on, from)) {
-            world.network.send(name, standby.name, () -> standby.atAgent(() -> standby.hearOfDivergence(this, life)));
+        if (from > flushed || !isOnHistory(streamTimeline, from)) {
+            world.network.send(
+                    name,
+                    standby.name,
+                    () -> standby.runOnAgent(() -> standby.onDivergence(this, expectedIncarnation)));
             return;
         }
         if (role == Role.PRIMARY) {
-            hear(standby, end);
+            onStandbyFlush(standby, end);
         }
-        List<Row> rows = List.copyOf(log.subList(from, flushed));
-        int mine = timeline;
+        List<Row> rows = List.copyOf(wal.subList(from, flushed));
+        int current = timeline;
         List<TimelineStart> starts = history;
         world.network.send(
-                name, standby.name, () -> standby.run(() -> standby.receive(this, from, rows, mine, starts, life)));
+                name,
+                standby.name,
+                () -> standby.run(() -> standby.receive(this, from, rows, current, starts, expectedIncarnation)));
     }
 
-    /** Agents have a standby receive from a detached one that has all that it has, and on the same timeline. */
-    private boolean feeds(int from, int on) {
-        return detached && !promoting && on == timeline && from <= flushed;
+    /** A standby may stream from a detached standby that is on the same timeline and is not behind it. */
+    private boolean canStreamToStandby(int from, int streamTimeline) {
+        return detached && !promoting && streamTimeline == timeline && from <= flushed;
     }
 
-    private void hearOfDivergence(SimulatedNode source, long life) {
+    private void onDivergence(SimulatedNode source, long expectedIncarnation) {
         if (upstream == source
-                && incarnation == life
+                && incarnation == expectedIncarnation
                 && postgres == Postgres.RUNNING
                 && role == Role.STANDBY
                 && !promoting) {
-            resynchronise(source, accepted, false);
+            resync(source, accepted, false);
         }
     }
 
-    private boolean isMine(int on, int from) {
+    private boolean isOnHistory(int streamTimeline, int from) {
         for (int index = 0; index < history.size(); index++) {
-            if (history.get(index).timeline() == on) {
+            if (history.get(index).timeline() == streamTimeline) {
                 return index + 1 == history.size()
                         || from <= history.get(index + 1).at().value();
             }
@@ -836,69 +859,74 @@ final class SimulatedNode {
         return false;
     }
 
-    private void hear(SimulatedNode standby, int end) {
-        commit.hear(standby.id, end, world.now());
-        release();
+    private void onStandbyFlush(SimulatedNode standby, int end) {
+        commit.recordFlush(standby.id, end, world.now());
+        acknowledgeCommits();
     }
 
     private void receive(
-            SimulatedNode source, int from, List<Row> rows, int on, List<TimelineStart> starts, long life) {
+            SimulatedNode source,
+            int from,
+            List<Row> rows,
+            int streamTimeline,
+            List<TimelineStart> starts,
+            long expectedIncarnation) {
         if (upstream != source
-                || incarnation != life
+                || incarnation != expectedIncarnation
                 || postgres != Postgres.RUNNING
                 || role != Role.STANDBY
-                || log.size() != from
+                || wal.size() != from
                 || promoting) {
             return;
         }
         receivesFrom = source;
         receivedAt = world.now();
-        knownEnd = Optional.of(new Lsn(from + rows.size()));
-        timeline = on;
+        lastKnownLsn = Optional.of(new Lsn(from + rows.size()));
+        timeline = streamTimeline;
         history = starts;
         if (rows.isEmpty()) {
             return;
         }
-        log.addAll(rows);
-        later(1 + world.random.nextInt(2), () -> {
-            flushed = log.size();
+        wal.addAll(rows);
+        runLater(1 + world.random.nextInt(2), () -> {
+            flushed = wal.size();
             if (upstream == source) {
                 int end = flushed;
-                long sourceLife = source.incarnation;
+                long sourceIncarnation = source.incarnation;
                 world.network.send(
                         name,
                         source.name,
                         () -> source.run(() -> {
-                            if (source.incarnation == sourceLife && source.role == Role.PRIMARY) {
-                                source.hear(this, end);
+                            if (source.incarnation == sourceIncarnation && source.role == Role.PRIMARY) {
+                                source.onStandbyFlush(this, end);
                             }
                         }));
             }
         });
     }
 
-    // ---- the truth, for invariants ----
+    // ---- ground truth, for invariants ----
 
-    boolean has(Row row, int end) {
-        return flushed >= end && log.get(end - 1) == row;
+    boolean hasRow(Row row, int end) {
+        return flushed >= end && wal.get(end - 1) == row;
     }
 
-    OrderNumber accepted() {
+    FencingToken accepted() {
         return accepted;
     }
 
-    /** Whether it could acknowledge a write now, by the standbys that are attached to it. */
+    /** Returns whether the node could currently acknowledge a write, given the standbys that are attached to it. */
     boolean couldAcknowledge() {
         if (role != Role.PRIMARY || postgres != Postgres.RUNNING || stopping) {
             return false;
         }
-        if (leased && clock() >= leaseUntil + STOP_TAKES) {
+        if (leased && clock() >= leaseUntil + STOP_DELAY) {
             return false;
         }
-        return commit.anyInForce().stream().anyMatch(this::isServed);
+        return commit.possiblyEffective().stream().anyMatch(this::hasEnoughStandbys);
     }
 
-    private boolean isServed(Synchronous settings) {
+    private boolean hasEnoughStandbys(SyncQuorum settings) {
         long attached = settings.standbys().stream()
                 .map(world::node)
                 .filter(node -> node.upstream == this && node.role == Role.STANDBY)
@@ -906,7 +934,7 @@ final class SimulatedNode {
         return attached >= settings.required();
     }
 
-    boolean impliesClaim(Synchronous claim) {
-        return commit.implies(claim);
+    boolean impliesGuarantee(SyncQuorum guarantee) {
+        return commit.implies(guarantee);
     }
 }

@@ -1,11 +1,11 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.health.isolation.IsolationSettings;
-import dev.holdfast.health.opinion.Sighting;
+import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.health.probe.CheckTarget;
-import dev.holdfast.health.watch.FormerLife;
 import dev.holdfast.health.watch.OpinionListener;
-import dev.holdfast.health.watch.Watch;
+import dev.holdfast.health.watch.OpinionTracker;
+import dev.holdfast.health.watch.RestoredState;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
@@ -22,107 +22,107 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A replica of health-service around the watch of production. Its checks go through the simulated network, so what is lost or
- * late there becomes its opinion, and its opinions go to the simulated store.
+ * A simulated health-service replica that uses the production opinion tracker. Its checks pass through the simulated
+ * network, so loss and delay affect its opinions, which it writes to the simulated store.
  */
 final class SimulatedObserver implements OpinionListener {
 
     private static final HealthCheck CHECK = HealthCheck.POSTGRESQL;
 
-    /** As by default. */
+    /** The default settings. */
     private static final IsolationSettings ISOLATION = new IsolationSettings(Duration.ofSeconds(10), 3);
 
     private static final int TICK = 50;
     private static final int HEARTBEAT = 1000;
     private static final int STORE_RETRY = 100;
-    private static final int EXTRA_CHECKS_EVERY = 100;
+    private static final int EXTRA_CHECK_INTERVAL = 100;
 
     final String name;
     private final ObserverId id;
-    private final World world;
+    private final SimulationWorld world;
     private final Map<NodeId, Endpoint> addresses = new HashMap<>();
-    private final Map<NodeId, Slot> slots = new TreeMap<>();
-    private Watch watch;
-    private long life;
-    private boolean publishes;
+    private final Map<NodeId, ProbeSlot> slots = new TreeMap<>();
+    private OpinionTracker opinionTracker;
+    private long incarnation;
+    private boolean publishScheduled;
 
-    /** The checks of one node: one at a time. */
-    private static final class Slot {
+    /** The check state of one node. At most one check is in flight. */
+    private static final class ProbeSlot {
         final SimulatedNode node;
         final CheckTarget target;
         boolean inFlight;
-        /** The newest check, or the one that is due. */
+        /** The sequence number of the latest or next due check. */
         long check;
 
-        long extraCheckAt = -EXTRA_CHECKS_EVERY;
+        long extraCheckAt = -EXTRA_CHECK_INTERVAL;
 
-        Slot(SimulatedNode node, Endpoint address) {
+        ProbeSlot(SimulatedNode node, Endpoint address) {
             this.node = node;
             this.target = new CheckTarget(node.id, new ClusterId("orders"), address, CHECK);
         }
     }
 
-    SimulatedObserver(World world, String name) {
+    SimulatedObserver(SimulationWorld world, String name) {
         this.world = world;
         this.name = name;
         this.id = new ObserverId(name);
         world.nodes.forEach(node -> addresses.put(node.id, new Endpoint(node.name, 5432)));
-        this.watch = watch(FormerLife.NONE);
-        begin();
+        this.opinionTracker = newTracker(RestoredState.NONE);
+        start();
     }
 
-    private Watch watch(FormerLife former) {
-        return new Watch(id, ISOLATION, () -> Instant.ofEpochMilli(world.now()), this, former);
+    private OpinionTracker newTracker(RestoredState restored) {
+        return new OpinionTracker(id, ISOLATION, () -> Instant.ofEpochMilli(world.now()), this, restored);
     }
 
-    private void begin() {
+    private void start() {
         Map<NodeId, CheckTarget> targets = new HashMap<>();
         for (SimulatedNode node : world.nodes) {
-            Slot slot = new Slot(node, Objects.requireNonNull(addresses.get(node.id)));
+            ProbeSlot slot = new ProbeSlot(node, Objects.requireNonNull(addresses.get(node.id)));
             slots.put(node.id, slot);
             targets.put(node.id, slot.target);
             schedule(slot, world.random.nextInt((int) CHECK.interval().toMillis()));
         }
-        watch.following(targets);
+        opinionTracker.onTargetsChanged(targets);
         after(TICK, this::tick);
         after(0, this::heartbeat);
     }
 
-    /** Loses all that is not in the store, and comes back later. */
-    void die(long lasts) {
-        world.story.tell(() -> name + " dies");
-        life++;
+    /** Crashes the observer, which loses all state that is not in the store, and restarts it later. */
+    void crash(long downtime) {
+        world.trace.log(() -> name + " crashes");
+        incarnation++;
         slots.clear();
-        publishes = false;
-        after(lasts, () -> {
-            world.story.tell(() -> name + " is back");
-            watch = watch(world.store.verdicts.formerLife(id, addresses));
-            begin();
+        publishScheduled = false;
+        after(downtime, () -> {
+            world.trace.log(() -> name + " restarts");
+            opinionTracker = newTracker(world.store.verdicts.restoredState(id, addresses));
+            start();
         });
     }
 
     private void after(long millis, Runnable work) {
-        long mine = life;
-        world.schedule.after(millis, () -> {
-            if (mine == life) {
+        long expectedIncarnation = incarnation;
+        world.scheduler.after(millis, () -> {
+            if (expectedIncarnation == incarnation) {
                 work.run();
             }
         });
     }
 
     private void tick() {
-        watch.ticked(Duration.ofMillis(world.now()));
+        opinionTracker.onTick(Duration.ofMillis(world.now()));
         after(TICK, this::tick);
     }
 
     private void heartbeat() {
-        if (world.store.hears(name)) {
+        if (world.store.canReceiveFrom(name)) {
             world.store.verdicts.heartbeat(id);
         }
         after(HEARTBEAT, this::heartbeat);
     }
 
-    private void schedule(Slot slot, long delay) {
+    private void schedule(ProbeSlot slot, long delay) {
         long due = slot.check;
         after(delay, () -> {
             if (slot.check == due) {
@@ -131,7 +131,7 @@ final class SimulatedObserver implements OpinionListener {
         });
     }
 
-    private void check(Slot slot) {
+    private void check(ProbeSlot slot) {
         if (slot.inFlight) {
             return;
         }
@@ -142,22 +142,22 @@ final class SimulatedObserver implements OpinionListener {
         world.network.send(
                 name,
                 node.name,
-                () -> node.check(
-                        outcome -> world.network.send(node.name, name, () -> end(slot, check, startedAt, outcome))));
-        after(CHECK.timeout().toMillis(), () -> end(slot, check, startedAt, ProbeOutcome.TIMEOUT));
+                () -> node.check(outcome ->
+                        world.network.send(node.name, name, () -> completeCheck(slot, check, startedAt, outcome))));
+        after(CHECK.timeout().toMillis(), () -> completeCheck(slot, check, startedAt, ProbeOutcome.TIMEOUT));
     }
 
-    private void end(Slot slot, long check, long startedAt, ProbeOutcome outcome) {
-        // An answer may come twice, after its time, or to one who has died since.
+    private void completeCheck(ProbeSlot slot, long check, long startedAt, ProbeOutcome outcome) {
+        // A response may be duplicated, arrive after the timeout, or arrive after the observer has restarted.
         if (!slot.inFlight || slot.check != check || slots.get(slot.node.id) != slot) {
             return;
         }
         slot.inFlight = false;
         Duration from = Duration.ofMillis(startedAt);
         Duration to = Duration.ofMillis(world.now());
-        Duration pause = watch.checked(
+        Duration pause = opinionTracker.onCheckCompleted(
                 slot.target,
-                new Sighting(outcome, from, to),
+                new CheckSample(outcome, from, to),
                 new ProbeResult(outcome, Instant.ofEpochMilli(world.now()), to.minus(from), "simulated"));
         double early = CHECK.jitter() * world.random.nextDouble();
         schedule(slot, Math.max(0, startedAt + (long) (pause.toMillis() * (1 - early)) - world.now()));
@@ -174,39 +174,39 @@ final class SimulatedObserver implements OpinionListener {
     }
 
     @Override
-    public void lookAround(Set<NodeId> nodes) {
-        // In an order of our own: that of a set may be another in each run of the same seed.
+    public void requestUrgentChecks(Set<NodeId> nodes) {
+        // Sort the nodes, because the iteration order of a set may differ between runs of the same seed.
         nodes.stream().sorted().forEach(node -> after(0, () -> checkSoon(Objects.requireNonNull(slots.get(node)))));
     }
 
     @Override
-    public void lookAgain(Set<NodeId> nodes) {
-        lookAround(nodes);
+    public void requestRechecks(Set<NodeId> nodes) {
+        requestUrgentChecks(nodes);
     }
 
-    private void checkSoon(Slot slot) {
-        if (!slot.inFlight && world.now() - slot.extraCheckAt >= EXTRA_CHECKS_EVERY) {
+    private void checkSoon(ProbeSlot slot) {
+        if (!slot.inFlight && world.now() - slot.extraCheckAt >= EXTRA_CHECK_INTERVAL) {
             slot.extraCheckAt = world.now();
             check(slot);
         }
     }
 
     private void publishAfter(long millis) {
-        if (!publishes) {
-            publishes = true;
+        if (!publishScheduled) {
+            publishScheduled = true;
             after(millis + 1 + world.random.nextInt(4), this::publish);
         }
     }
 
     private void publish() {
-        publishes = false;
-        if (!world.store.hears(name)) {
+        publishScheduled = false;
+        if (!world.store.canReceiveFrom(name)) {
             publishAfter(STORE_RETRY);
-        } else if (watch.isolation().isolated()) {
-            world.store.verdicts.isolate(id, true);
+        } else if (opinionTracker.isolation().isolated()) {
+            world.store.verdicts.setIsolated(id, true);
         } else {
-            watch.allHeld().forEach(held -> world.store.verdicts.vote(held.opinion()));
-            world.store.verdicts.isolate(id, false);
+            opinionTracker.allOpinions().forEach(held -> world.store.verdicts.vote(held.opinion()));
+            world.store.verdicts.setIsolated(id, false);
         }
     }
 }

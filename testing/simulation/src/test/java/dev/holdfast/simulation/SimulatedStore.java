@@ -9,43 +9,46 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The store: one record, changed by compare-and-set, and what observers have said. It has a place in the network. */
+/**
+ * A simulated store: one record that is updated by compare-and-set, and the observers' opinions. It is an endpoint of
+ * the simulated network.
+ */
 final class SimulatedStore {
 
     static final String NAME = "store";
 
-    private final World world;
-    final Verdicts verdicts;
+    private final SimulationWorld world;
+    final SimulatedVerdicts verdicts;
     private PrimaryRecord record;
     private final Map<EventType, Integer> events = new EnumMap<>(EventType.class);
-    boolean away;
+    boolean unavailable;
 
-    /** By how much its clock is wrong, in milliseconds. */
-    long clockError;
+    /** The offset of the store's clock, in milliseconds. */
+    long clockSkew;
 
     Optional<OperatorRequest> request = Optional.empty();
 
-    SimulatedStore(World world, PrimaryRecord record) {
+    SimulatedStore(SimulationWorld world, PrimaryRecord record) {
         this.world = world;
         this.record = record;
-        this.verdicts = new Verdicts(world.story, this::clock);
+        this.verdicts = new SimulatedVerdicts(world.trace, this::clock);
     }
 
     Instant clock() {
-        return Instant.ofEpochMilli(world.now() + clockError);
+        return Instant.ofEpochMilli(world.now() + clockSkew);
     }
 
-    /** Whether what is said to it arrives. */
-    boolean hears(String name) {
-        return !away && world.network.reaches(name, NAME);
+    /** Returns whether requests from {@code name} reach the store. */
+    boolean canReceiveFrom(String name) {
+        return !unavailable && world.network.canReach(name, NAME);
     }
 
-    /** Whether its answers arrive too. */
-    boolean answers(String name) {
-        return hears(name) && world.network.reaches(NAME, name);
+    /** Returns whether requests from {@code name} reach the store and the responses arrive. */
+    boolean canRespondTo(String name) {
+        return canReceiveFrom(name) && world.network.canReach(NAME, name);
     }
 
-    /** How many events of the type were journaled. */
+    /** Returns the number of recorded events of this type. */
     int count(EventType type) {
         return events.getOrDefault(type, 0);
     }
@@ -54,22 +57,24 @@ final class SimulatedStore {
         return record;
     }
 
-    /** Whether the decision's record is in the store now. */
+    /** Stores the decision's record by compare-and-set, and returns whether that succeeded. */
     boolean put(String controller, FailoverDecision decision) {
-        if (!hears(controller) || !record.number().equals(decision.before().number())) {
+        if (!canReceiveFrom(controller)
+                || !record.fencingToken().equals(decision.before().fencingToken())) {
             return false;
         }
         PrimaryRecord before = record;
         record = decision.record();
         decision.events()
                 .forEach(event ->
-                        world.story.tell(() -> controller + " decides: " + event.text() + " " + event.evidence()));
-        decision.events().forEach(world.invariants::told);
-        world.story.tell(() -> "the store holds " + record);
+                        world.trace.log(() -> controller + " decides: " + event.message() + " " + event.evidence()));
+        decision.events().forEach(world.invariants::onEvent);
+        world.trace.log(() -> "stored " + record);
         decision.events().forEach(event -> events.merge(event.type(), 1, Integer::sum));
-        decision.taken()
-                .forEach(edge -> world.invariants.edges.add(edge.from() + " to " + edge.to() + ": " + edge.reason()));
-        world.invariants.stored(before, record);
+        decision.transitions()
+                .forEach(transition -> world.invariants.transitions.add(
+                        transition.from() + " to " + transition.to() + ": " + transition.reason()));
+        world.invariants.onStored(before, record);
         return true;
     }
 }

@@ -2,43 +2,43 @@ package dev.holdfast.simulation;
 
 import org.junit.jupiter.api.TestInfo;
 
-/** Runs a seed. */
+/** Runs the simulation for one seed. */
 final class Simulation {
 
     private Simulation() {}
 
     /**
-     * Runs the world of the seed; when it breaks a promise, runs it again to tell the story.
+     * Runs one seed. If an invariant is violated, runs the seed again with tracing enabled.
      *
-     * @param test which runs it, and can be told to run this seed alone
+     * @param test the calling test, which is named in the reproduction command
      */
-    static World run(long seed, Options options, TestInfo test) {
-        World world = new World(seed, options, false);
+    static SimulationWorld run(long seed, SimulationOptions options, TestInfo test) {
+        SimulationWorld world = new SimulationWorld(seed, options, false);
         try {
             world.run();
             return world;
-        } catch (RuntimeException broken) {
-            World again = new World(seed, options, true);
-            String what = broken.toString();
+        } catch (RuntimeException failure) {
+            SimulationWorld replay = new SimulationWorld(seed, options, true);
+            String description = failure.toString();
             try {
-                again.run();
+                replay.run();
             } catch (RuntimeException same) {
-                what = same.toString();
+                description = same.toString();
             }
             throw new AssertionError(
                     """
                     seed %d: %s
                     %s
-                    Run it alone: ./mvnw -pl testing/simulation -am test -Dtest=%s#%s \
+                    To reproduce: ./mvnw -pl testing/simulation -am test -Dtest=%s#%s \
                     -Dsurefire.failIfNoSpecifiedTests=false -Dholdfast.simulation.seeds=1 -Dholdfast.simulation.from=%d
                     """.formatted(
                                     seed,
-                                    what,
-                                    again.story.text(),
+                                    description,
+                                    replay.trace.text(),
                                     test.getTestClass().orElseThrow().getSimpleName(),
                                     test.getTestMethod().orElseThrow().getName(),
                                     seed),
-                    broken);
+                    failure);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.simulation.SimulatedNode.Row;
 import java.util.ArrayList;
@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a running primary knows of its standbys, and who waits for them. All of it is lost when it stops. */
+/**
+ * The synchronous replication state of a running primary: standby positions and waiting sessions. It is lost when the
+ * server stops.
+ */
 final class SynchronousCommit {
 
     /** A client that waits until enough standbys have flushed its row. */
@@ -18,66 +21,66 @@ final class SynchronousCommit {
 
     private static final int CONNECTION_TIMEOUT = 1000;
 
-    private Synchronous inForce = Synchronous.NONE;
-    /** Older settings that some WAL sender has not laid off yet. */
-    private final List<Synchronous> fading = new ArrayList<>();
+    private SyncQuorum effective = SyncQuorum.NONE;
+    /** Previous settings that some WAL sender may still be using. */
+    private final List<SyncQuorum> superseded = new ArrayList<>();
 
     private int since;
-    private Synchronous lastClaim = Synchronous.NONE;
-    private Synchronous lastInForce = Synchronous.NONE;
+    private SyncQuorum lastGuarantee = SyncQuorum.NONE;
+    private SyncQuorum lastEffective = SyncQuorum.NONE;
     private boolean lastImplies = true;
     private final Map<NodeId, Integer> flushed = new HashMap<>();
-    private final Map<NodeId, Long> heard = new HashMap<>();
+    private final Map<NodeId, Long> lastReplyAt = new HashMap<>();
     private final List<Session> waiting = new ArrayList<>();
 
-    void start(Synchronous settings, int end) {
+    void start(SyncQuorum settings, int end) {
         stop();
-        inForce = settings;
+        effective = settings;
         since = end;
     }
 
     void stop() {
-        fading.clear();
+        superseded.clear();
         flushed.clear();
-        heard.clear();
+        lastReplyAt.clear();
         waiting.clear();
     }
 
-    void tell(Synchronous settings) {
-        fading.add(inForce);
-        inForce = settings;
+    void reconfigure(SyncQuorum settings) {
+        superseded.add(effective);
+        effective = settings;
     }
 
     void settle(int end) {
-        fading.clear();
+        superseded.clear();
         since = end;
     }
 
     boolean isSettled() {
-        return fading.isEmpty();
+        return superseded.isEmpty();
     }
 
-    Synchronous inForce() {
-        return inForce;
+    SyncQuorum effective() {
+        return effective;
     }
 
     int since() {
         return since;
     }
 
-    void hear(NodeId node, int end, long now) {
+    void recordFlush(NodeId node, int end, long now) {
         flushed.merge(node, end, Math::max);
-        heard.put(node, now);
+        lastReplyAt.put(node, now);
     }
 
-    static boolean isConnected(long now, long heardAt) {
-        return now - heardAt < CONNECTION_TIMEOUT;
+    static boolean isConnected(long now, long repliedAt) {
+        return now - repliedAt < CONNECTION_TIMEOUT;
     }
 
     Map<NodeId, Lsn> connected(long now) {
         Map<NodeId, Lsn> standbys = new HashMap<>();
         flushed.forEach((node, end) -> {
-            if (isConnected(now, heard.getOrDefault(node, -10_000L))) {
+            if (isConnected(now, lastReplyAt.getOrDefault(node, -10_000L))) {
                 standbys.put(node, new Lsn(end));
             }
         });
@@ -92,11 +95,11 @@ final class SynchronousCommit {
         waiting.clear();
     }
 
-    /** Those who need not wait any more, in order. */
-    List<Session> released() {
-        int end = end(inForce);
-        for (Synchronous settings : fading) {
-            end = Math.max(end, end(settings));
+    /** Removes and returns the sessions whose commits are confirmed, in order. */
+    List<Session> releaseSessions() {
+        int end = quorumFlushPosition(effective);
+        for (SyncQuorum settings : superseded) {
+            end = Math.max(end, quorumFlushPosition(settings));
         }
         List<Session> released = new ArrayList<>();
         while (!waiting.isEmpty() && waiting.getFirst().end() <= end) {
@@ -106,11 +109,11 @@ final class SynchronousCommit {
     }
 
     boolean hasCaughtUp() {
-        return end(inForce) >= since;
+        return quorumFlushPosition(effective) >= since;
     }
 
-    /** Up to where the k-th of the standbys has flushed. */
-    private int end(Synchronous settings) {
+    /** Returns the highest position that the required number of standbys have flushed. */
+    private int quorumFlushPosition(SyncQuorum settings) {
         if (settings.required() == 0) {
             return Integer.MAX_VALUE;
         }
@@ -122,23 +125,26 @@ final class SynchronousCommit {
                 .orElse(0);
     }
 
-    /** Whether all that may be in force now is at least the claim. Asked after each event, so the last answer is kept. */
-    @SuppressWarnings("ReferenceEquality") // To compare by value would cost what is to be saved.
-    boolean implies(Synchronous claim) {
-        if (!fading.isEmpty()) {
-            return anyInForce().stream().allMatch(settings -> settings.implies(claim));
+    /**
+     * Returns whether all possibly effective settings imply the guarantee. Called after each event, so the last result
+     * is cached.
+     */
+    @SuppressWarnings("ReferenceEquality") // Comparing by value would defeat the purpose of the cache.
+    boolean implies(SyncQuorum guarantee) {
+        if (!superseded.isEmpty()) {
+            return possiblyEffective().stream().allMatch(settings -> settings.implies(guarantee));
         }
-        if (claim != lastClaim || inForce != lastInForce) {
-            lastClaim = claim;
-            lastInForce = inForce;
-            lastImplies = inForce.implies(claim);
+        if (guarantee != lastGuarantee || effective != lastEffective) {
+            lastGuarantee = guarantee;
+            lastEffective = effective;
+            lastImplies = effective.implies(guarantee);
         }
         return lastImplies;
     }
 
-    List<Synchronous> anyInForce() {
-        List<Synchronous> all = new ArrayList<>(fading);
-        all.add(inForce);
+    List<SyncQuorum> possiblyEffective() {
+        List<SyncQuorum> all = new ArrayList<>(superseded);
+        all.add(effective);
         return all;
     }
 }

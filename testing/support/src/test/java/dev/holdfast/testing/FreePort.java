@@ -10,14 +10,14 @@ public final class FreePort {
 
     private static final int FIRST = 10_000;
 
-    /** Above it are the ports of quickstarts under test, and those that the system gives to outgoing connections. */
+    /** Higher ports are used by quickstarts under test and as ephemeral ports for outgoing connections. */
     private static final int LAST = 18_999;
 
     private static final int ATTEMPTS = 1_000;
 
     private FreePort() {}
 
-    /** A port that was free a moment ago, and that nobody gets unless he asks for it. */
+    /** Returns a port that was just free and is outside the ephemeral range. */
     public static int find() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, LAST + 1);
@@ -32,7 +32,7 @@ public final class FreePort {
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return true;
         } catch (IOException e) {
-            return false; // Somebody listens there.
+            return false; // The port is in use.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** What tests of several modules need. */
+/** Test utilities that several modules share. */
 @NullMarked
 package dev.holdfast.testing;
 

@@ -3,7 +3,10 @@ package dev.holdfast.benchmarks.peer;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** All of it is in application.yaml; the profile {@code route} is one static route with none of the features. */
+/**
+ * A plain Spring Cloud Gateway, configured in application.yaml. The profile {@code route} has one static route and no
+ * other features.
+ */
 @SpringBootApplication
 public class SpringCloudGateway {
 

@@ -1,4 +1,4 @@
-/** Spring Cloud Gateway as its documentation has users set it up, with nothing of Holdfast's. */
+/** Spring Cloud Gateway set up as its documentation describes, without any Holdfast code. */
 @NullMarked
 package dev.holdfast.benchmarks.peer;
 

@@ -1,4 +1,4 @@
-/** Publishes endpoints as DNS records, by dynamic update (RFC 2136) under a shared key (RFC 8945). */
+/** Publishes endpoints as DNS records, using dynamic updates (RFC 2136) signed with TSIG (RFC 8945). */
 @NullMarked
 package dev.holdfast.failover.publication.dns;
 

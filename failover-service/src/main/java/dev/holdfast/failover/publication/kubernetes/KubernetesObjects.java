@@ -1,7 +1,7 @@
 package dev.holdfast.failover.publication.kubernetes;
 
-import dev.holdfast.failover.publication.plan.Endpoints;
-import dev.holdfast.failover.publication.plan.Stamp;
+import dev.holdfast.failover.publication.plan.DesiredEndpoints;
+import dev.holdfast.failover.publication.plan.PublishedVersion;
 import dev.holdfast.model.publication.IpAddress;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.ClusterId;
@@ -25,29 +25,29 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The objects of a cluster as Kubernetes has them: what they hold, and who owns them. */
+/** Builds and inspects the Kubernetes objects of a cluster, including their content and ownership. */
 final class KubernetesObjects {
 
-    private static final String OWNER = "app.kubernetes.io/managed-by";
+    private static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
 
-    private static final String CLUSTER = "holdfast.dev/cluster";
+    private static final String CLUSTER_LABEL = "holdfast.dev/cluster";
 
-    private static final String EPOCH = "holdfast.dev/epoch";
+    private static final String EPOCH_ANNOTATION = "holdfast.dev/epoch";
 
-    private static final String REVISION = "holdfast.dev/revision";
+    private static final String REVISION_ANNOTATION = "holdfast.dev/revision";
 
-    /** By it kube-proxy and others find the slices of a Service. */
-    private static final String SERVICE_OF_SLICE = "kubernetes.io/service-name";
+    /** kube-proxy and other consumers find the slices of a Service by this label. */
+    private static final String SERVICE_NAME_LABEL = "kubernetes.io/service-name";
 
-    /** Keeps Kubernetes' own controllers away from a slice. */
-    private static final String CONTROLLER_OF_SLICE = "endpointslice.kubernetes.io/managed-by";
+    /** Prevents the built-in Kubernetes controllers from managing a slice. */
+    private static final String SLICE_MANAGED_BY_LABEL = "endpointslice.kubernetes.io/managed-by";
 
-    /** The port of a Service and those of its slices belong together by it. */
-    private static final String PORT = "postgresql";
+    /** Links the port of a Service to the ports of its slices. */
+    private static final String PORT_NAME = "postgresql";
 
     private KubernetesObjects() {}
 
-    /** The slices of one Service hold addresses of one family, and one port. */
+    /** Each slice of a Service has one address family and one port. */
     private record SliceKind(String family, int port) {
 
         static SliceKind of(InetAddress address, int port) {
@@ -59,41 +59,47 @@ final class KubernetesObjects {
         }
     }
 
-    /** The labels of all that is published of the cluster. */
-    static Map<String, String> owner(ClusterId cluster) {
-        return Map.of(OWNER, "holdfast", CLUSTER, cluster.value());
+    /** Returns the labels of all objects published for the cluster. */
+    static Map<String, String> ownerLabels(ClusterId cluster) {
+        return Map.of(MANAGED_BY_LABEL, "holdfast", CLUSTER_LABEL, cluster.value());
     }
 
-    static boolean isOf(ClusterId cluster, HasMetadata object) {
+    static boolean isOwnedBy(ClusterId cluster, HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
-        return labels != null && labels.entrySet().containsAll(owner(cluster).entrySet());
+        return labels != null
+                && labels.entrySet().containsAll(ownerLabels(cluster).entrySet());
     }
 
-    /** All that has to be there, by {@link #key}: the slices that lead to the primary come first, for they are the most urgent. */
-    static Map<String, HasMetadata> of(ClusterId cluster, Publication.Kubernetes declared, Endpoints endpoints) {
+    /**
+     * Returns the desired objects by {@link #key}. The primary's slices come first, because they are the most urgent.
+     */
+    static Map<String, HasMetadata> of(ClusterId cluster, Publication.Kubernetes declared, DesiredEndpoints endpoints) {
         List<HasMetadata> objects = new ArrayList<>();
         declared.primary()
                 .ifPresent(service -> objects.addAll(slices(
-                        meta(cluster, declared, endpoints.stamp()),
+                        meta(cluster, declared, endpoints.version()),
                         service,
                         endpoints.primary().stream().toList())));
         declared.standbys()
                 .ifPresent(service -> objects.addAll(
-                        slices(meta(cluster, declared, endpoints.stamp()), service, endpoints.others())));
+                        slices(meta(cluster, declared, endpoints.version()), service, endpoints.others())));
         declared.services()
                 .forEach(service ->
-                        objects.add(service(meta(cluster, declared, endpoints.stamp()), service, declared.port())));
+                        objects.add(service(meta(cluster, declared, endpoints.version()), service, declared.port())));
         Map<String, HasMetadata> byKey = new LinkedHashMap<>();
         objects.forEach(object -> byKey.put(key(object), object));
         return byKey;
     }
 
-    private static ObjectMeta meta(ClusterId cluster, Publication.Kubernetes declared, Stamp stamp) {
+    private static ObjectMeta meta(ClusterId cluster, Publication.Kubernetes declared, PublishedVersion version) {
         return new ObjectMetaBuilder()
                 .withNamespace(declared.namespace())
-                .withLabels(owner(cluster))
-                .withAnnotations(
-                        Map.of(EPOCH, String.valueOf(stamp.epoch()), REVISION, String.valueOf(stamp.revision())))
+                .withLabels(ownerLabels(cluster))
+                .withAnnotations(Map.of(
+                        EPOCH_ANNOTATION,
+                        String.valueOf(version.epoch()),
+                        REVISION_ANNOTATION,
+                        String.valueOf(version.revision())))
                 .build();
     }
 
@@ -103,7 +109,7 @@ final class KubernetesObjects {
                 .withNewSpec()
                 .withIpFamilyPolicy("PreferDualStack")
                 .addNewPort()
-                .withName(PORT)
+                .withName(PORT_NAME)
                 .withProtocol("TCP")
                 .withPort(port)
                 .endPort()
@@ -113,7 +119,7 @@ final class KubernetesObjects {
 
     private static List<EndpointSlice> slices(ObjectMeta meta, String service, List<Endpoint> endpoints) {
         Map<SliceKind, List<String>> addresses = new LinkedHashMap<>();
-        // The declaration's rules let only IP addresses be published.
+        // Validation ensures that only IP addresses are published.
         endpoints.forEach(endpoint -> IpAddress.of(endpoint)
                 .ifPresent(address -> addresses
                         .computeIfAbsent(SliceKind.of(address, endpoint.port()), kind -> new ArrayList<>())
@@ -127,8 +133,8 @@ final class KubernetesObjects {
         return new EndpointSliceBuilder()
                 .withMetadata(new ObjectMetaBuilder(meta)
                         .withName(service + kind.suffix())
-                        .addToLabels(SERVICE_OF_SLICE, service)
-                        .addToLabels(CONTROLLER_OF_SLICE, "holdfast.dev")
+                        .addToLabels(SERVICE_NAME_LABEL, service)
+                        .addToLabels(SLICE_MANAGED_BY_LABEL, "holdfast.dev")
                         .build())
                 .withAddressType(kind.family())
                 .withEndpoints(addresses.stream()
@@ -140,7 +146,7 @@ final class KubernetesObjects {
                                 .build())
                         .toList())
                 .addNewPort()
-                .withName(PORT)
+                .withName(PORT_NAME)
                 .withProtocol("TCP")
                 .withPort(kind.port())
                 .endPort()
@@ -151,32 +157,35 @@ final class KubernetesObjects {
         return "Service " + name;
     }
 
-    /** Names an object among all of its namespace. */
+    /** Returns a key that identifies the object within its namespace. */
     static String key(HasMetadata object) {
         return object.getKind() + " " + object.getMetadata().getName();
     }
 
-    /** Of which state the object says that it is; empty when it doesn't. */
-    static Optional<Stamp> stamp(HasMetadata object) {
+    /** Returns the version in the object's annotations, or empty if there is none. */
+    static Optional<PublishedVersion> version(HasMetadata object) {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
-        if (annotations == null || !annotations.containsKey(EPOCH) || !annotations.containsKey(REVISION)) {
+        if (annotations == null
+                || !annotations.containsKey(EPOCH_ANNOTATION)
+                || !annotations.containsKey(REVISION_ANNOTATION)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new Stamp(Long.parseLong(annotations.get(EPOCH)), Long.parseLong(annotations.get(REVISION))));
+            return Optional.of(new PublishedVersion(
+                    Long.parseLong(annotations.get(EPOCH_ANNOTATION)),
+                    Long.parseLong(annotations.get(REVISION_ANNOTATION))));
         } catch (NumberFormatException e) {
-            // Somebody has written over it: what it says counts for nothing, and it is written anew.
+            // The annotation was modified externally. Ignore it; it will be rewritten.
             return Optional.empty();
         }
     }
 
-    /** What clients can tell of an object. */
-    static List<String> told(HasMetadata object) {
+    /** Returns the parts of an object that are visible to clients. */
+    static List<String> visibleContent(HasMetadata object) {
         return switch (object) {
             case EndpointSlice slice ->
                 Stream.concat(
-                                // The API answers null for none.
+                                // The API returns null for an empty list.
                                 Stream.ofNullable(slice.getEndpoints())
                                         .flatMap(List::stream)
                                         .flatMap(endpoint -> endpoint.getAddresses().stream()),
@@ -197,35 +206,38 @@ final class KubernetesObjects {
         return selector == null ? Map.of() : new TreeMap<>(selector);
     }
 
-    /** The same object before it leads anywhere. */
-    static HasMetadata leadingNowhere(HasMetadata object) {
+    /** Returns a copy of the object without endpoints. */
+    static HasMetadata withoutEndpoints(HasMetadata object) {
         return object instanceof EndpointSlice slice
                 ? new EndpointSliceBuilder(slice).withEndpoints(List.of()).build()
                 : object;
     }
 
-    /** {@code before} with what Holdfast says of it put in place, and everything else, such as others' annotations, as it was. */
-    static HasMetadata changed(HasMetadata before, HasMetadata wanted) {
-        ObjectMeta meta = new ObjectMetaBuilder(before.getMetadata())
-                .addToLabels(wanted.getMetadata().getLabels())
-                .addToAnnotations(wanted.getMetadata().getAnnotations())
+    /**
+     * Applies the fields that Holdfast manages to the existing object and preserves the rest, such as other
+     * annotations.
+     */
+    static HasMetadata merge(HasMetadata existing, HasMetadata desired) {
+        ObjectMeta meta = new ObjectMetaBuilder(existing.getMetadata())
+                .addToLabels(desired.getMetadata().getLabels())
+                .addToAnnotations(desired.getMetadata().getAnnotations())
                 .build();
-        if (before instanceof Service service && wanted instanceof Service wantedService) {
+        if (existing instanceof Service service && desired instanceof Service desiredService) {
             return new ServiceBuilder(service)
                     .withMetadata(meta)
                     .editSpec()
-                    .withPorts(wantedService.getSpec().getPorts())
+                    .withPorts(desiredService.getSpec().getPorts())
                     .withSelector(Map.of())
                     .endSpec()
                     .build();
         }
-        if (before instanceof EndpointSlice slice && wanted instanceof EndpointSlice wantedSlice) {
+        if (existing instanceof EndpointSlice slice && desired instanceof EndpointSlice desiredSlice) {
             return new EndpointSliceBuilder(slice)
                     .withMetadata(meta)
-                    .withEndpoints(wantedSlice.getEndpoints())
-                    .withPorts(wantedSlice.getPorts())
+                    .withEndpoints(desiredSlice.getEndpoints())
+                    .withPorts(desiredSlice.getPorts())
                     .build();
         }
-        throw new IllegalArgumentException(key(before) + " can't become " + key(wanted));
+        throw new IllegalArgumentException("cannot merge " + key(desired) + " into " + key(existing));
     }
 }

@@ -1,4 +1,4 @@
-/** Publishes endpoints as Services without selector, whose EndpointSlices Holdfast keeps. */
+/** Publishes endpoints as selectorless Services whose EndpointSlices Holdfast manages. */
 @NullMarked
 package dev.holdfast.failover.publication.kubernetes;
 

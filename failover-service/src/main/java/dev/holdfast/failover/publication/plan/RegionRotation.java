@@ -12,11 +12,11 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * Which regions' addresses stand in the DNS at a moment. It knows no weights, and resolvers remember an address for its time to live: so a
- * region whose addresses weigh less than those of another is left out for that much of the time. How many there are shows by itself, as
- * each address is as likely as any other.
+ * Selects the regions whose addresses are in DNS at a given time. DNS has no weights and resolvers cache an address for
+ * its TTL, so a region whose addresses have a lower weight is omitted for a proportional share of the time. The number
+ * of addresses needs no adjustment, because clients choose each with equal probability.
  *
- * @param weights of the regions, beside one another
+ * @param weights the relative weights of the regions
  */
 public record RegionRotation(Map<RegionId, Double> weights) {
 
@@ -25,34 +25,35 @@ public record RegionRotation(Map<RegionId, Double> weights) {
     }
 
     /**
-     * Of the regions of these nodes.
+     * Creates the rotation for the regions of the given nodes.
      *
-     * @param shares percent of its usual traffic for each region that gets less
+     * @param shares for each region with reduced traffic, the percentage of its normal traffic
      */
-    public static RegionRotation of(ClusterState.Members members, List<Node> nodes, Map<RegionId, Integer> shares) {
+    public static RegionRotation of(
+            ClusterState.ClusterSnapshot clusterSnapshot, List<Node> nodes, Map<RegionId, Integer> shares) {
         return new RegionRotation(nodes.stream()
                 .collect(Collectors.groupingBy(
                         Node::region,
-                        Collectors.averagingDouble(
-                                node -> members.share(node) * shares.getOrDefault(node.region(), 100) / 100.0))));
+                        Collectors.averagingDouble(node ->
+                                clusterSnapshot.share(node) * shares.getOrDefault(node.region(), 100) / 100.0))));
     }
 
-    /** Whether some region is left out for a part of the time. */
-    public boolean turns() {
+    /** Returns whether any region is omitted part of the time. */
+    public boolean isRotating() {
         return weights.values().stream().distinct().count() > 1;
     }
 
     /**
-     * The regions that stand there now; the one with the most weight always does.
+     * Returns the regions to publish now, which always include the one with the highest weight.
      *
-     * @param ttl for so long the answer stays the same
+     * @param ttl the period for which the result stays the same
      */
-    public Set<RegionId> present(Instant now, Duration ttl) {
-        double most =
+    public Set<RegionId> includedRegions(Instant now, Duration ttl) {
+        double maxWeight =
                 weights.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
-        double drawn = new SplittableRandom(now.getEpochSecond() / Math.max(1, ttl.toSeconds())).nextDouble();
+        double random = new SplittableRandom(now.getEpochSecond() / Math.max(1, ttl.toSeconds())).nextDouble();
         return weights.entrySet().stream()
-                .filter(region -> region.getValue() > drawn * most)
+                .filter(region -> region.getValue() > random * maxWeight)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -1,4 +1,4 @@
-/** What is to be published of a cluster, and what is to be done about what stands there. Pure. */
+/** Pure logic that derives the desired endpoints of a cluster and compares them with the published state. */
 @NullMarked
 package dev.holdfast.failover.publication.plan;
 

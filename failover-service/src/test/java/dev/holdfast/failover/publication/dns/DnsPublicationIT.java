@@ -2,16 +2,16 @@ package dev.holdfast.failover.publication.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.publication.PublicationDesk;
-import dev.holdfast.failover.publication.PublicationLoop;
+import dev.holdfast.failover.publication.EndpointProvider;
+import dev.holdfast.failover.publication.EndpointProviders;
 import dev.holdfast.failover.publication.PublicationMetrics;
-import dev.holdfast.failover.publication.PublicationPlace;
-import dev.holdfast.failover.publication.PublicationPlaces;
+import dev.holdfast.failover.publication.PublicationQueries;
+import dev.holdfast.failover.publication.PublicationReconciler;
 import dev.holdfast.failover.publication.PublicationTimings;
 import dev.holdfast.failover.publication.PublicationView;
-import dev.holdfast.failover.publication.PublishedCluster;
-import dev.holdfast.failover.publication.plan.Endpoints;
-import dev.holdfast.failover.publication.plan.Stamp;
+import dev.holdfast.failover.publication.PublishedClusterFixture;
+import dev.holdfast.failover.publication.plan.DesiredEndpoints;
+import dev.holdfast.failover.publication.plan.PublishedVersion;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
@@ -19,8 +19,8 @@ import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -42,8 +42,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Type;
 
-/** What becomes of a cluster's names in a real BIND while its stored state changes. */
-@ExtendWith(NamedCondition.class)
+/** Tests that a cluster's names in a real BIND server follow its stored state. */
+@ExtendWith(BindAvailableCondition.class)
 class DnsPublicationIT {
 
     private static final String RW = "orders-rw.example.org.";
@@ -58,19 +58,19 @@ class DnsPublicationIT {
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(InstantSource.system());
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final List<AutoCloseable> running = new ArrayList<>();
-    private final PublishedCluster cluster = new PublishedCluster(store, dns("example.org"));
-    private Supplier<DnsServer> server = () -> {
+    private final PublishedClusterFixture cluster = new PublishedClusterFixture(store, dns("example.org"));
+    private Supplier<DnsClient> client = () -> {
         throw new IllegalStateException("not started");
     };
 
-    @SuppressWarnings("NullAway.Init") // Before each test.
-    private Named named;
+    @SuppressWarnings("NullAway.Init") // Initialized before each test.
+    private BindServer bind;
 
     @BeforeEach
     void start() {
-        named = Named.start(directory);
-        running.add(named);
-        server = named::server;
+        bind = BindServer.start(directory);
+        running.add(bind);
+        client = bind::client;
     }
 
     @AfterEach
@@ -81,61 +81,61 @@ class DnsPublicationIT {
     }
 
     @Test
-    void aNewPrimaryTakesTheNameOnceItIsConfirmedAndTheOldOneKeepsItUntilThen() {
-        replica(() -> true);
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.1")));
-        assertThat(named.addresses(RO)).containsExactly("10.0.0.2", "10.0.0.3");
+    void publishesNewPrimaryOnlyAfterConfirmation() {
+        startReplica(() -> true);
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
+        assertThat(bind.addresses(RO)).containsExactly("10.0.0.2", "10.0.0.3");
 
-        cluster.verdict(1, HealthStatus.UNHEALTHY);
-        cluster.primary(2, 1, FailoverPhase.FENCING);
-        cluster.primary(2, 2, FailoverPhase.PROMOTING);
-        assertThat(named.addresses(RW)).containsExactly("10.0.0.1");
+        cluster.setHealth(1, HealthStatus.UNHEALTHY);
+        cluster.setPrimary(2, 1, FailoverPhase.FENCING);
+        cluster.setPrimary(2, 2, FailoverPhase.PROMOTING);
+        assertThat(bind.addresses(RW)).containsExactly("10.0.0.1");
 
-        cluster.primary(2, 2, FailoverPhase.REPOINTING);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.2")));
-        assertThat(named.addresses(RO)).containsExactly("10.0.0.3");
-        assertThat(named.texts("orders._holdfast.example.org."))
+        cluster.setPrimary(2, 2, FailoverPhase.REPOINTING);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.2")));
+        assertThat(bind.addresses(RO)).containsExactly("10.0.0.3");
+        assertThat(bind.txtRecords("orders._holdfast.example.org."))
                 .singleElement()
                 .asString()
                 .contains("holdfast-epoch=2");
 
-        cluster.verdict(3, HealthStatus.UNHEALTHY);
-        await(() -> named.addresses(RO).isEmpty());
-        await(() -> cluster.told().size() == 3);
-        assertThat(cluster.told()).containsOnly(EventType.ENDPOINTS_PUBLISHED);
+        cluster.setHealth(3, HealthStatus.UNHEALTHY);
+        await(() -> bind.addresses(RO).isEmpty());
+        await(() -> cluster.publicationEvents().size() == 3);
+        assertThat(cluster.publicationEvents()).containsOnly(EventType.ENDPOINTS_PUBLISHED);
         assertThat(count("published")).isEqualTo(3);
     }
 
     @Test
-    void whatSomebodyElseChangedIsRestored() {
-        replica(() -> true);
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.1")));
+    void revertsExternalChanges() {
+        startReplica(() -> true);
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
 
-        named.meddle("example.org.", RW, Type.A, null);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.1")));
-        named.meddle("example.org.", RO, Type.A, "192.0.2.1");
-        await(() -> named.addresses(RO).equals(List.of("10.0.0.2", "10.0.0.3")));
-        named.meddle("example.org.", "orders._holdfast.example.org.", Type.TXT, null);
-        await(() -> !named.texts("orders._holdfast.example.org.").isEmpty());
+        bind.updateExternally("example.org.", RW, Type.A, null);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
+        bind.updateExternally("example.org.", RO, Type.A, "192.0.2.1");
+        await(() -> bind.addresses(RO).equals(List.of("10.0.0.2", "10.0.0.3")));
+        bind.updateExternally("example.org.", "orders._holdfast.example.org.", Type.TXT, null);
+        await(() -> !bind.txtRecords("orders._holdfast.example.org.").isEmpty());
     }
 
     @Test
-    void aServerThatIsDownIsToldOnceAndCaughtUpWithWhenItIsBack() {
-        replica(() -> true);
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.1")));
-        named.stop();
+    void reportsServerOutageOnceAndCatchesUpAfterRecovery() {
+        startReplica(() -> true);
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
+        bind.stop();
 
-        cluster.primary(2, 2, FailoverPhase.REPOINTING);
-        await(() -> cluster.told().contains(EventType.PUBLICATION_FAILED) && count("failed") > 5);
+        cluster.setPrimary(2, 2, FailoverPhase.REPOINTING);
+        await(() -> cluster.publicationEvents().contains(EventType.PUBLICATION_FAILED) && count("failed") > 5);
         assertThat(registry.get("holdfast.publication.behind").gauge().value()).isPositive();
-        named.start();
+        bind.start();
 
-        await(() -> cluster.told().contains(EventType.PUBLICATION_RECOVERED));
-        assertThat(named.addresses(RW)).containsExactly("10.0.0.2");
-        assertThat(cluster.told())
+        await(() -> cluster.publicationEvents().contains(EventType.PUBLICATION_RECOVERED));
+        assertThat(bind.addresses(RW)).containsExactly("10.0.0.2");
+        assertThat(cluster.publicationEvents())
                 .containsExactly(
                         EventType.ENDPOINTS_PUBLISHED,
                         EventType.PUBLICATION_FAILED,
@@ -145,68 +145,70 @@ class DnsPublicationIT {
     }
 
     @Test
-    void aKeyThatTheServerRefusesIsToldAndPublishesNothing() {
-        server = named::serverWithWrongSecret;
-        replica(() -> true);
-        cluster.primary(1, 1, FailoverPhase.STEADY);
+    void reportsRejectedKeyAndPublishesNothing() {
+        client = bind::clientWithWrongSecret;
+        startReplica(() -> true);
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
 
-        await(() -> cluster.told().equals(List.of(EventType.PUBLICATION_FAILED)));
-        assertThat(named.addresses(RW)).isEmpty();
+        await(() -> cluster.publicationEvents().equals(List.of(EventType.PUBLICATION_FAILED)));
+        assertThat(bind.addresses(RW)).isEmpty();
     }
 
     @Test
-    void aStateOfAnOlderEpochIsRefusedAndTold() throws Exception {
-        DnsPlace newer = place("example.org");
-        newer.replace(newer.look(), new Endpoints(new Stamp(9, 1), Endpoint.parse("10.0.0.3:5432"), List.of()));
-        replica(() -> true);
+    void reportsFailureInsteadOfOverwritingNewerEpoch() throws Exception {
+        DnsEndpointProvider newer = provider("example.org");
+        newer.replace(
+                newer.read(),
+                new DesiredEndpoints(new PublishedVersion(9, 1), Endpoint.parse("10.0.0.3:5432"), List.of()));
+        startReplica(() -> true);
 
-        cluster.primary(8, 1, FailoverPhase.STEADY);
-        await(() -> cluster.told().contains(EventType.PUBLICATION_FAILED));
-        assertThat(named.addresses(RW)).containsExactly("10.0.0.3");
+        cluster.setPrimary(8, 1, FailoverPhase.STEADY);
+        await(() -> cluster.publicationEvents().contains(EventType.PUBLICATION_FAILED));
+        assertThat(bind.addresses(RW)).containsExactly("10.0.0.3");
 
-        cluster.primary(9, 2, FailoverPhase.STEADY);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.2")));
+        cluster.setPrimary(9, 2, FailoverPhase.STEADY);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.2")));
     }
 
     @Test
-    void aReplicaThatDoesNotKeepTheClusterPublishesNothingAndTheOneThatTakesOverKnowsOfTheTrouble() {
+    void onlyOwnerPublishesAndNewOwnerReportsRecovery() {
         AtomicBoolean first = new AtomicBoolean(true);
         AtomicBoolean second = new AtomicBoolean();
-        replica(first::get);
-        replica(second::get);
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.1")));
-        named.stop();
-        await(() -> cluster.told().contains(EventType.PUBLICATION_FAILED));
+        startReplica(first::get);
+        startReplica(second::get);
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
+        bind.stop();
+        await(() -> cluster.publicationEvents().contains(EventType.PUBLICATION_FAILED));
         first.set(false);
         double failed = count("failed");
-        cluster.primary(2, 2, FailoverPhase.STEADY);
+        cluster.setPrimary(2, 2, FailoverPhase.STEADY);
         await(() -> registry.find("holdfast.publication.behind").gauge() == null);
-        named.start();
+        bind.start();
 
         second.set(true);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.2")));
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.2")));
 
-        await(() -> cluster.told().getLast() == EventType.PUBLICATION_RECOVERED);
-        assertThat(cluster.told()).containsOnlyOnce(EventType.PUBLICATION_FAILED);
+        await(() -> cluster.publicationEvents().getLast() == EventType.PUBLICATION_RECOVERED);
+        assertThat(cluster.publicationEvents()).containsOnlyOnce(EventType.PUBLICATION_FAILED);
         assertThat(count("failed")).isLessThanOrEqualTo(failed + 2);
     }
 
     @Test
-    void whatIsNoLongerDeclaredIsWithdrawn() {
-        replica(() -> true);
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        await(() -> named.addresses(RW).equals(List.of("10.0.0.1")));
+    void withdrawsUndeclaredNames() {
+        startReplica(() -> true);
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
 
-        cluster.publish(Optional.of(dns("example.net")));
-        await(() -> named.addresses("orders-rw.example.net.").equals(List.of("10.0.0.1")));
-        await(() -> named.addresses(RW).isEmpty() && named.addresses(RO).isEmpty());
-        await(() -> named.texts("orders._holdfast.example.org.").isEmpty());
+        cluster.setPublication(Optional.of(dns("example.net")));
+        await(() -> bind.addresses("orders-rw.example.net.").equals(List.of("10.0.0.1")));
+        await(() -> bind.addresses(RW).isEmpty() && bind.addresses(RO).isEmpty());
+        await(() -> bind.txtRecords("orders._holdfast.example.org.").isEmpty());
 
         cluster.delete();
-        await(() -> named.addresses("orders-rw.example.net.").isEmpty());
-        await(() -> cluster.told().size() == 4);
-        assertThat(cluster.told())
+        await(() -> bind.addresses("orders-rw.example.net.").isEmpty());
+        await(() -> cluster.publicationEvents().size() == 4);
+        assertThat(cluster.publicationEvents())
                 .containsExactlyInAnyOrder(
                         EventType.ENDPOINTS_PUBLISHED,
                         EventType.ENDPOINTS_PUBLISHED,
@@ -215,51 +217,54 @@ class DnsPublicationIT {
     }
 
     @Test
-    void whoAsksIsToldWhatStandsThereAndWhatShould() throws Exception {
-        PublicationDesk desk = new PublicationDesk(store, places());
-        cluster.primary(1, 1, FailoverPhase.STEADY);
-        assertThat(shown(desk).state()).isEqualTo(PublicationView.State.BEHIND);
+    void reportsPublishedAndDesiredState() throws Exception {
+        PublicationQueries queries = new PublicationQueries(store, providers());
+        cluster.setPrimary(1, 1, FailoverPhase.STEADY);
+        assertThat(providerStatus(queries).state()).isEqualTo(PublicationView.State.BEHIND);
 
-        DnsPlace place = place("example.org");
-        place.replace(
-                place.look(),
-                Endpoints.of(
+        DnsEndpointProvider provider = provider("example.org");
+        provider.replace(
+                provider.read(),
+                DesiredEndpoints.of(
                                 Objects.requireNonNull(store.read(ClusterStateReplica::readAll)
                                         .clusters()
-                                        .get(PublishedCluster.ORDERS)),
+                                        .get(PublishedClusterFixture.ORDERS)),
                                 Revision.NONE)
                         .orElseThrow());
-        assertThat(shown(desk).state()).isEqualTo(PublicationView.State.IN_FORCE);
-        assertThat(shown(desk).published()).containsEntry(RW + " 5 A", new TreeSet<>(Set.of("10.0.0.1")));
-        assertThat(shown(desk).wanted()).contains(shown(desk).published());
+        assertThat(providerStatus(queries).state()).isEqualTo(PublicationView.State.IN_EFFECT);
+        assertThat(providerStatus(queries).published()).containsEntry(RW + " 5 A", new TreeSet<>(Set.of("10.0.0.1")));
+        assertThat(providerStatus(queries).desired())
+                .contains(providerStatus(queries).published());
 
-        cluster.primary(2, 1, FailoverPhase.FENCING);
-        assertThat(shown(desk).state()).isEqualTo(PublicationView.State.KEPT);
-        place.replace(place.look(), new Endpoints(new Stamp(9, 1), Endpoint.parse("10.0.0.3:5432"), List.of()));
-        cluster.primary(3, 1, FailoverPhase.STEADY);
-        assertThat(shown(desk).state()).isEqualTo(PublicationView.State.NEWER_THAN_STORE);
-        named.stop();
-        assertThat(shown(desk).state()).isEqualTo(PublicationView.State.UNREACHABLE);
+        cluster.setPrimary(2, 1, FailoverPhase.FENCING);
+        assertThat(providerStatus(queries).state()).isEqualTo(PublicationView.State.RETAINED);
+        provider.replace(
+                provider.read(),
+                new DesiredEndpoints(new PublishedVersion(9, 1), Endpoint.parse("10.0.0.3:5432"), List.of()));
+        cluster.setPrimary(3, 1, FailoverPhase.STEADY);
+        assertThat(providerStatus(queries).state()).isEqualTo(PublicationView.State.NEWER_THAN_STORE);
+        bind.stop();
+        assertThat(providerStatus(queries).state()).isEqualTo(PublicationView.State.UNREACHABLE);
     }
 
-    private static PublicationView.Place shown(PublicationDesk desk) {
-        return desk.look(PublishedCluster.ORDERS).places().getFirst();
+    private static PublicationView.Provider providerStatus(PublicationQueries queries) {
+        return queries.status(PublishedClusterFixture.ORDERS).providers().getFirst();
     }
 
-    private PublicationPlaces places() {
-        return members -> members.cluster().settings().publish().stream()
+    private EndpointProviders providers() {
+        return clusterSnapshot -> clusterSnapshot.cluster().settings().publish().stream()
                 .flatMap(publish -> publish.dns().stream())
-                .<PublicationPlace>map(
-                        declared -> new DnsPlace(PublishedCluster.ORDERS, declared, server.get(), this::state))
+                .<EndpointProvider>map(declared ->
+                        new DnsEndpointProvider(PublishedClusterFixture.ORDERS, declared, client.get(), this::state))
                 .toList();
     }
 
-    private void replica(BooleanSupplier keeps) {
+    private void startReplica(BooleanSupplier ownsCluster) {
         ClusterStateReplica replica = new ClusterStateReplica(
                 store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        running.add(new PublicationLoop(
-                new PublicationLoop.SharedState(store, replica, any -> keeps.getAsBoolean()),
-                places(),
+        running.add(new PublicationReconciler(
+                new PublicationReconciler.SharedState(store, replica, any -> ownsCluster.getAsBoolean()),
+                providers(),
                 TIMINGS,
                 InstantSource.system(),
                 System::nanoTime,
@@ -268,8 +273,9 @@ class DnsPublicationIT {
         running.add(replica);
     }
 
-    private DnsPlace place(String zone) {
-        return new DnsPlace(PublishedCluster.ORDERS, dns(zone).dns().orElseThrow(), named.server(), this::state);
+    private DnsEndpointProvider provider(String zone) {
+        return new DnsEndpointProvider(
+                PublishedClusterFixture.ORDERS, dns(zone).dns().orElseThrow(), bind.client(), this::state);
     }
 
     private ClusterState state() {
@@ -288,7 +294,7 @@ class DnsPublicationIT {
 
     private double count(String outcome) {
         return Optional.ofNullable(registry.find("holdfast.publication.updates")
-                        .tags("cluster", "orders", "place", "dns", "outcome", outcome)
+                        .tags("cluster", "orders", "provider", "dns", "outcome", outcome)
                         .counter())
                 .map(counter -> counter.count())
                 .orElse(0.0);
@@ -298,7 +304,7 @@ class DnsPublicationIT {
         long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("did not come about; the journal tells " + cluster.told());
+                throw new AssertionError("condition was not met; journal events: " + cluster.publicationEvents());
             }
             try {
                 Thread.sleep(10);

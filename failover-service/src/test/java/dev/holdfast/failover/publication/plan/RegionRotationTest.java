@@ -28,32 +28,33 @@ class RegionRotationTest {
             node("eu-2", "gateways", "eu", "a"),
             node("us-1", "gateways", "us", "a"));
 
-    private static Set<RegionId> present(Map<RegionId, Integer> shares, int second) {
-        ClusterState.Members members = ClusterState.Members.of(cluster("gateways"), NODES, List.of(), Optional.empty());
-        return RegionRotation.of(members, NODES, shares).present(Instant.ofEpochSecond(second), TTL);
+    private static Set<RegionId> includedRegions(Map<RegionId, Integer> shares, int second) {
+        ClusterState.ClusterSnapshot clusterSnapshot =
+                ClusterState.ClusterSnapshot.of(cluster("gateways"), NODES, List.of(), Optional.empty());
+        return RegionRotation.of(clusterSnapshot, NODES, shares).includedRegions(Instant.ofEpochSecond(second), TTL);
     }
 
-    private static double partOf(RegionId region, Map<RegionId, Integer> shares) {
-        int turns = 10_000;
-        return IntStream.range(0, turns)
-                        .filter(turn -> present(shares, 5 * turn).contains(region))
+    private static double fractionIncluded(RegionId region, Map<RegionId, Integer> shares) {
+        int periods = 10_000;
+        return IntStream.range(0, periods)
+                        .filter(period -> includedRegions(shares, 5 * period).contains(region))
                         .count()
-                / (double) turns;
+                / (double) periods;
     }
 
     @Test
-    void aRegionWithLessWeightIsLeftOutForThatMuchOfTheTime() {
-        assertThat(partOf(EU, Map.of())).isEqualTo(1);
-        assertThat(partOf(US, Map.of())).isEqualTo(1);
-        assertThat(partOf(EU, Map.of(EU, 50))).isCloseTo(0.5, within(0.02));
-        assertThat(partOf(EU, Map.of(EU, 10))).isCloseTo(0.1, within(0.02));
-        assertThat(partOf(US, Map.of(EU, 10))).isEqualTo(1);
+    void includesRegionInProportionToItsWeight() {
+        assertThat(fractionIncluded(EU, Map.of())).isEqualTo(1);
+        assertThat(fractionIncluded(US, Map.of())).isEqualTo(1);
+        assertThat(fractionIncluded(EU, Map.of(EU, 50))).isCloseTo(0.5, within(0.02));
+        assertThat(fractionIncluded(EU, Map.of(EU, 10))).isCloseTo(0.1, within(0.02));
+        assertThat(fractionIncluded(US, Map.of(EU, 10))).isEqualTo(1);
     }
 
     @Test
-    void nothingChangesWithinTheTimeToLive() {
-        for (int turn = 0; turn < 100; turn++) {
-            assertThat(present(Map.of(), 5 * turn + 4)).isEqualTo(present(Map.of(), 5 * turn));
+    void selectionIsStableWithinTtl() {
+        for (int period = 0; period < 100; period++) {
+            assertThat(includedRegions(Map.of(), 5 * period + 4)).isEqualTo(includedRegions(Map.of(), 5 * period));
         }
     }
 }

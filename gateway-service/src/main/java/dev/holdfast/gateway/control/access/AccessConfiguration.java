@@ -6,7 +6,7 @@ import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.access.TokenHolder;
 import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.gateway.control.problem.Problems;
+import dev.holdfast.gateway.control.problem.ProblemWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,15 +38,15 @@ import org.springframework.security.web.server.savedrequest.NoOpServerRequestCac
 import reactor.core.publisher.Mono;
 
 /**
- * Every request needs a bearer token of the scope that {@link RequiredScope} names, but for the pages: they hold nothing
- * of the installation and ask for the token themselves.
+ * Requires a bearer token with the {@link RequiredScope} for every request, except for static pages. These contain no
+ * installation data and prompt for the token themselves.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableWebFluxSecurity
 @EnableConfigurationProperties(AccessSettings.class)
 public class AccessConfiguration {
 
-    /** Nothing from elsewhere, nothing inline; images may be written into style sheets, as Swagger UI's are. */
+    /** Forbids external and inline content, except for the data: images that Swagger UI embeds in its style sheets. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self';"
             + " img-src 'self' data:; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none';"
             + " frame-ancestors 'none'";
@@ -65,9 +65,9 @@ public class AccessConfiguration {
     }
 
     @Bean
-    SecurityWebFilterChain controlPort(ServerHttpSecurity http, Problems problems) {
-        ServerAuthenticationEntryPoint unauthenticated = unauthenticated(problems);
-        ServerAccessDeniedHandler forbidden = forbidden(problems);
+    SecurityWebFilterChain controlPort(ServerHttpSecurity http, ProblemWriter problemWriter) {
+        ServerAuthenticationEntryPoint unauthenticated = unauthenticated(problemWriter);
+        ServerAccessDeniedHandler forbidden = forbidden(problemWriter);
         return http.authorizeExchange(exchanges -> exchanges
                         .pathMatchers(HttpMethod.GET, PublicPages.PATHS)
                         .permitAll()
@@ -78,16 +78,16 @@ public class AccessConfiguration {
                         .accessDeniedHandler(forbidden))
                 .exceptionHandling(handling ->
                         handling.authenticationEntryPoint(unauthenticated).accessDeniedHandler(forbidden))
-                .headers(AccessConfiguration::hardened)
+                .headers(AccessConfiguration::addSecurityHeaders)
                 .securityContextRepository(NoOpServerSecurityContextRepository.getInstance())
-                // No cookie is ever accepted as proof, so there is nothing that another site could make a browser send.
+                // Cookies are never accepted as credentials, so cross-site request forgery is not possible.
                 .csrf(ServerHttpSecurity.CsrfSpec::disable)
                 .requestCache(cache -> cache.requestCache(NoOpServerRequestCache.getInstance()))
                 .logout(ServerHttpSecurity.LogoutSpec::disable)
                 .build();
     }
 
-    private static void hardened(HeaderSpec headers) {
+    private static void addSecurityHeaders(HeaderSpec headers) {
         headers.contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY))
                 .referrerPolicy(policy -> policy.policy(ReferrerPolicy.NO_REFERRER))
                 .frameOptions(options -> options.mode(Mode.DENY));
@@ -95,11 +95,11 @@ public class AccessConfiguration {
 
     private static ReactiveAuthorizationManager<AuthorizationContext> byRequiredScope() {
         return (authentication, context) -> {
-            Optional<Scope> needed = neededScope(context.getExchange().getRequest());
-            if (needed.isEmpty()) {
+            Optional<Scope> required = requiredScope(context.getExchange().getRequest());
+            if (required.isEmpty()) {
                 return Mono.just(new AuthorizationDecision(true));
             }
-            String authority = needed.get().authority();
+            String authority = required.get().authority();
             return authentication
                     .map(caller -> caller.getAuthorities().stream()
                             .anyMatch(granted -> authority.equals(granted.getAuthority())))
@@ -108,31 +108,31 @@ public class AccessConfiguration {
         };
     }
 
-    private static Optional<Scope> neededScope(ServerHttpRequest request) {
-        // The path that the handlers are chosen by: no header, and no context path, makes it look like another.
+    private static Optional<Scope> requiredScope(ServerHttpRequest request) {
+        // Use the same path as handler mapping, so that no header or context path can disguise it.
         return RequiredScope.of(
                 request.getMethod().name(),
                 request.getPath().pathWithinApplication().value());
     }
 
-    private static ServerAuthenticationEntryPoint unauthenticated(Problems problems) {
+    private static ServerAuthenticationEntryPoint unauthenticated(ProblemWriter problemWriter) {
         return (exchange, failure) -> {
             exchange.getResponse().getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
-            return problems.write(
+            return problemWriter.write(
                     exchange,
                     ProblemCode.UNAUTHENTICATED,
-                    "Send the header \"Authorization: Bearer TOKEN\" with a token that is known here.",
+                    "Send a valid token in the header \"Authorization: Bearer TOKEN\".",
                     List.of());
         };
     }
 
-    private static ServerAccessDeniedHandler forbidden(Problems problems) {
+    private static ServerAccessDeniedHandler forbidden(ProblemWriter problemWriter) {
         return (exchange, denied) -> {
             ServerHttpRequest request = exchange.getRequest();
-            String scope = neededScope(request).orElse(Scope.READ).name().toLowerCase(Locale.ROOT);
-            String detail = "%s %s needs a token with the scope %s."
+            String scope = requiredScope(request).orElse(Scope.READ).name().toLowerCase(Locale.ROOT);
+            String detail = "%s %s requires a token with the %s scope."
                     .formatted(request.getMethod(), request.getPath().value(), scope);
-            return problems.write(exchange, ProblemCode.FORBIDDEN, detail, List.of());
+            return problemWriter.write(exchange, ProblemCode.FORBIDDEN, detail, List.of());
         };
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.control.access;
 
-/** What a browser gets without a token. */
+/** Static resources that are served without a token. */
 final class PublicPages {
 
     static final String[] PATHS = {

@@ -1,4 +1,4 @@
-/** Who may come in by the control port. */
+/** Authentication and authorization on the control port. */
 @NullMarked
 package dev.holdfast.gateway.control.access;
 

@@ -1,4 +1,4 @@
-/** One OpenAPI document of all services. */
+/** Serves the combined OpenAPI document of all services. */
 @NullMarked
 package dev.holdfast.gateway.control.openapi;
 

@@ -4,17 +4,17 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The control port's one way to answer with a problem. */
+/** Configures problem responses on the control port. */
 @Configuration(proxyBeanMethods = false)
 public class ProblemConfiguration {
 
     @Bean
-    Problems problems(JsonMapper mapper) {
-        return new Problems(mapper);
+    ProblemWriter problemWriter(JsonMapper mapper) {
+        return new ProblemWriter(mapper);
     }
 
     @Bean
-    ProblemErrorHandler problemErrorHandler(Problems problems) {
-        return new ProblemErrorHandler(problems);
+    ProblemErrorHandler problemErrorHandler(ProblemWriter problemWriter) {
+        return new ProblemErrorHandler(problemWriter);
     }
 }

@@ -16,18 +16,21 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.ServerWebInputException;
 import reactor.core.publisher.Mono;
 
-/** Turns what ends an exchange early into a problem. What is not expected is logged and told in general words only. */
+/**
+ * Converts exceptions to problem responses. An unexpected exception is logged, and the client gets only a generic
+ * message.
+ */
 final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
 
     private static final Logger log = LoggerFactory.getLogger(ProblemErrorHandler.class);
 
-    private final Problems problems;
+    private final ProblemWriter problemWriter;
 
-    ProblemErrorHandler(Problems problems) {
-        this.problems = problems;
+    ProblemErrorHandler(ProblemWriter problemWriter) {
+        this.problemWriter = problemWriter;
     }
 
-    /** Before the handlers that Spring brings along, which answer without a body. */
+    /** Runs before the default Spring handlers, which respond without a body. */
     @Override
     public int getOrder() {
         return -2;
@@ -39,35 +42,35 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
             return Mono.error(failure);
         }
         if (failure instanceof ProblemException problem) {
-            return problems.write(exchange, problem.code(), problem.detail(), problem.errors());
+            return problemWriter.write(exchange, problem.code(), problem.detail(), problem.errors());
         }
-        if (failure instanceof ServerWebInputException wrong && wrong.getMethodParameter() != null) {
-            ProblemException problem = wrongParameter(wrong, wrong.getMethodParameter());
-            return problems.write(exchange, problem.code(), problem.detail(), problem.errors());
+        if (failure instanceof ServerWebInputException inputError && inputError.getMethodParameter() != null) {
+            ProblemException problem = invalidParameter(inputError, inputError.getMethodParameter());
+            return problemWriter.write(exchange, problem.code(), problem.detail(), problem.errors());
         }
         if (failure instanceof ErrorResponse response
                 && response.getStatusCode().value() < 500) {
             exchange.getResponse().getHeaders().putAll(response.getHeaders());
             ProblemCode code = codeOf(response.getStatusCode().value());
-            return problems.write(exchange, code, detail(code, response, exchange), List.of());
+            return problemWriter.write(exchange, code, detail(code, response, exchange), List.of());
         }
         try (MDCCloseable _ =
-                MDC.putCloseable("traceId", Problems.traceId(exchange).orElse(null))) {
+                MDC.putCloseable("traceId", ProblemWriter.traceId(exchange).orElse(null))) {
             ServerHttpRequest request = exchange.getRequest();
             log.error("{} {} failed", request.getMethod(), request.getPath().value(), failure);
         }
-        return problems.write(
+        return problemWriter.write(
                 exchange,
                 ProblemCode.INTERNAL_ERROR,
-                "An unexpected error. The log has it under the trace id.",
+                "An unexpected error occurred. Search the service log for the trace ID.",
                 List.of());
     }
 
-    private static ProblemException wrongParameter(ServerWebInputException wrong, MethodParameter parameter) {
-        Throwable root = wrong.getMostSpecificCause();
+    private static ProblemException invalidParameter(ServerWebInputException inputError, MethodParameter parameter) {
+        Throwable root = inputError.getMostSpecificCause();
         String message = root instanceof IllegalArgumentException && root.getMessage() != null
                 ? root.getMessage()
-                : "has the wrong form";
+                : "has an invalid format";
         return ProblemException.ofField(
                 ProblemCode.MALFORMED_REQUEST, String.valueOf(parameter.getParameterName()), message);
     }
@@ -85,8 +88,8 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
 
     private static String detail(ProblemCode code, ErrorResponse response, ServerWebExchange exchange) {
         if (code == ProblemCode.NOT_FOUND) {
-            return "Nothing is served at " + exchange.getRequest().getPath().value()
-                    + ". The paths of the API stand at /v3/api-docs.";
+            return "No resource exists at " + exchange.getRequest().getPath().value()
+                    + ". See /v3/api-docs for the API paths.";
         }
         String detail = response.getBody().getDetail();
         return detail == null ? code.title() + "." : detail;

@@ -1,4 +1,4 @@
-/** How the control port answers when it can't serve a request. */
+/** Error responses on the control port. */
 @NullMarked
 package dev.holdfast.gateway.control.problem;
 

@@ -6,10 +6,10 @@ import dev.holdfast.api.NodeTrafficView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.NodeActivity;
-import dev.holdfast.gateway.distance.RegionDistances;
-import dev.holdfast.gateway.forwarding.ClusterForwardings;
-import dev.holdfast.gateway.overload.Admission;
-import dev.holdfast.gateway.overload.QueueLimit;
+import dev.holdfast.gateway.distance.RegionLatencyMonitor;
+import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
+import dev.holdfast.gateway.overload.AdaptiveConcurrencyLimit;
+import dev.holdfast.gateway.overload.AdmissionController;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Limits;
@@ -24,31 +24,31 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What this gateway does with the clusters' requests. */
+/** Reports per-cluster traffic and concurrency of this gateway. */
 @RestController
 @Tag(name = "Gateway")
 final class GatewayClustersController {
 
     private final Supplier<ClusterState> state;
     private final NodeActivity activity;
-    private final ClusterForwardings forwardings;
-    private final PlaceOfGateway place;
+    private final ClusterForwardingRegistry registry;
+    private final GatewayLocation location;
 
     /**
-     * Where it stands.
+     * The role and region of this gateway.
      *
-     * @param global whether regional gateways stand for nodes in what it routes by
-     * @param region empty when it wasn't told
+     * @param global whether the gateway routes to regional gateways instead of nodes
+     * @param region empty if it is not configured
      */
-    record PlaceOfGateway(boolean global, Optional<RegionId> region, RegionDistances distances) {
+    record GatewayLocation(boolean global, Optional<RegionId> region, RegionLatencyMonitor monitor) {
 
-        private List<GatewayTrafficView.Distance> toOthers() {
-            return distances.distances().entrySet().stream()
+        private List<GatewayTrafficView.Distance> regionLatencies() {
+            return monitor.latencies().entrySet().stream()
                     .map(region -> new GatewayTrafficView.Distance(
                             region.getKey(),
                             region.getValue()
                                     .time()
-                                    .filter(_ -> region.getValue().isReached()),
+                                    .filter(_ -> region.getValue().isReachable()),
                             100 * region.getValue().loss()))
                     .sorted(Comparator.comparing(GatewayTrafficView.Distance::region))
                     .toList();
@@ -56,45 +56,51 @@ final class GatewayClustersController {
     }
 
     /**
-     * @param state as this gateway routes by it
+     * Creates the controller.
+     *
+     * @param state supplies the state that this gateway uses for routing
      */
     GatewayClustersController(
-            Supplier<ClusterState> state, NodeActivity activity, ClusterForwardings forwardings, PlaceOfGateway place) {
+            Supplier<ClusterState> state,
+            NodeActivity activity,
+            ClusterForwardingRegistry registry,
+            GatewayLocation location) {
         this.state = state;
         this.activity = activity;
-        this.forwardings = forwardings;
-        this.place = place;
+        this.registry = registry;
+        this.location = location;
     }
 
     @GetMapping("/api/v1/gateway/traffic")
     @Operation(operationId = "getTrafficByRegion", summary = "Get traffic by region")
     GatewayTrafficView traffic() {
-        return new GatewayTrafficView(place.global(), place.region(), activity.ofRegions(), place.toOthers());
+        return new GatewayTrafficView(
+                location.global(), location.region(), activity.trafficByRegion(), location.regionLatencies());
     }
 
     @GetMapping("/api/v1/gateway/clusters/{id}/nodes")
     @Operation(operationId = "getTrafficByNode", summary = "Get traffic by node")
     List<NodeTrafficView> nodes(@PathVariable ClusterId id) {
-        return activity.ofCluster(id);
+        return activity.trafficByNode(id);
     }
 
     @GetMapping("/api/v1/gateway/clusters/{id}")
     @Operation(operationId = "getClusterConcurrency", summary = "Get cluster concurrency")
     GatewayClusterView cluster(@PathVariable ClusterId id) {
-        ClusterState.Members members = state.get().clusters().get(id);
-        if (members == null) {
-            throw new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "There is no cluster " + id + ".");
+        ClusterState.ClusterSnapshot clusterSnapshot = state.get().clusters().get(id);
+        if (clusterSnapshot == null) {
+            throw new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist.");
         }
-        int outstanding = members.nodes().stream()
-                .mapToInt(node -> activity.of(node.id()).outstanding())
+        int outstanding = clusterSnapshot.nodes().stream()
+                .mapToInt(node -> activity.nodeView(node.id()).outstanding())
                 .sum();
-        Limits limits = members.cluster().settings().limits();
-        Admission admission = forwardings.admission(id);
+        Limits limits = clusterSnapshot.cluster().settings().limits();
+        AdmissionController admission = registry.admission(id);
         return new GatewayClusterView(
                 id,
                 outstanding,
-                Optional.of(admission.limit(limits)).filter(limit -> limit != QueueLimit.NONE),
+                Optional.of(admission.limit(limits)).filter(limit -> limit != AdaptiveConcurrencyLimit.NONE),
                 admission.isOverloaded(limits),
-                forwardings.inPanic(id));
+                registry.isInPanic(id));
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.service.annotation.GetExchange;
 
-/** What this gateway does with the nodes. */
+/** Reports the routing state of nodes on this gateway. */
 @RestController
 @Tag(name = "Gateway")
 final class GatewayNodesController implements GatewayNodesApi {
@@ -34,10 +34,10 @@ final class GatewayNodesController implements GatewayNodesApi {
     @Override
     @Operation(operationId = "getNodeRoutingState", summary = "Get node routing state")
     public GatewayNodeView node(NodeId id) {
-        return activity.of(id);
+        return activity.nodeView(id);
     }
 
-    /** The nodes of all clusters, ordered by id. */
+    /** Lists the nodes of all clusters, sorted by ID. */
     @GetExchange("/nodes")
     @Operation(
             operationId = "listNodeRoutingStates",
@@ -50,14 +50,14 @@ final class GatewayNodesController implements GatewayNodesApi {
                     ProblemCode.VALIDATION_FAILED, "limit", "must be between 1 and " + Page.MAX_LIMIT);
         }
         List<NodeId> ids = state.get().clusters().values().stream()
-                .flatMap(members -> members.nodes().stream())
+                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
                 .map(Node::id)
                 .filter(id -> after.isEmpty() || id.compareTo(after.get()) > 0)
                 .sorted()
                 .limit(limit + 1L)
                 .toList();
         List<GatewayNodeView> items =
-                ids.stream().limit(limit).map(activity::of).toList();
+                ids.stream().limit(limit).map(activity::nodeView).toList();
         Optional<String> next =
                 ids.size() > limit ? Optional.of(ids.get(limit - 1).value()) : Optional.empty();
         return new Page<>(items, next);

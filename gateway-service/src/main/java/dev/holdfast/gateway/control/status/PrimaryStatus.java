@@ -2,11 +2,11 @@ package dev.holdfast.gateway.control.status;
 
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.OpenLoss;
+import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
@@ -14,59 +14,68 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The primary of a cluster as the status page shows it.
+ * The primary of a cluster, as shown on the status page.
  *
  * @param since when the phase began
- * @param promise what holds in this phase, in words
- * @param claimed which standbys hold every acknowledged write, at least so many of them; empty for a cluster of which only its
- *     own software knows that
- * @param blocked why nothing is done although the primary may be lost
- * @param paused of this cluster alone
- * @param scheduled the switchover that is to begin at a time
- * @param openLosses former primaries that have to come back until it is known what was lost with them
- * @param durabilityRisks reasons why {@code claimed} may lack acknowledged writes
+ * @param phaseDescription a human-readable description of the phase
+ * @param guaranteed the standbys, and how many of them, that are guaranteed to have every acknowledged write; empty if the
+ *     cluster is not PostgreSQL
+ * @param blocked why failover is blocked although the primary may be down
+ * @param paused the pause of this cluster, regardless of the global pause
+ * @param scheduled the scheduled switchover
+ * @param pendingDataLossChecks former primaries that must return before their data loss can be measured
+ * @param durabilityRisks reasons why the {@code guaranteed} standbys may lack acknowledged writes
  */
 record PrimaryStatus(
         FailoverPhase phase,
         Instant since,
-        String promise,
+        String phaseDescription,
         long epoch,
         NodeId primary,
-        Optional<Synchronous> claimed,
+        Optional<SyncQuorum> guaranteed,
         Optional<Blocked> blocked,
         Optional<ClusterPrimary.Pause> paused,
         Optional<ScheduledSwitchover> scheduled,
-        List<NodeId> openLosses,
+        List<NodeId> pendingDataLossChecks,
         List<String> durabilityRisks) {
 
-    /** @param remedy what an operator can do about it */
-    record Blocked(Refusal.Code code, String reason, String remedy) {}
+    /**
+     * The reason why failover is blocked.
+     *
+     * @param remedy the recommended operator action
+     */
+    record Blocked(Rejection.Code code, String reason, String remedy) {}
 
     PrimaryStatus {
-        openLosses = List.copyOf(openLosses);
+        pendingDataLossChecks = List.copyOf(pendingDataLossChecks);
         durabilityRisks = List.copyOf(durabilityRisks);
     }
 
-    /** Empty while there is none, or the cluster has none by its nature. */
-    static Optional<PrimaryStatus> of(ClusterState.Members members) {
-        boolean postgresql = members.cluster().settings().postgresql().isPresent();
-        return members.primary().map(known -> of(known, postgresql));
+    /** Returns empty if the cluster has no primary yet, or is not active-passive. */
+    static Optional<PrimaryStatus> of(ClusterState.ClusterSnapshot clusterSnapshot) {
+        boolean postgresql = clusterSnapshot.cluster().settings().postgresql().isPresent();
+        return clusterSnapshot.primary().map(stored -> of(stored, postgresql));
     }
 
-    private static PrimaryStatus of(ClusterPrimary known, boolean postgresql) {
-        PrimaryRecord record = known.record();
+    private static PrimaryStatus of(ClusterPrimary stored, boolean postgresql) {
+        PrimaryRecord record = stored.record();
         return new PrimaryStatus(
                 record.phase(),
                 record.since(),
-                record.phase().promise(),
-                record.number().epoch(),
-                record.reign().primary(),
-                postgresql ? Optional.of(record.reign().claimed()) : Optional.empty(),
+                record.phase().description(),
+                record.fencingToken().epoch(),
+                record.primaryState().primary(),
+                postgresql ? Optional.of(record.primaryState().guaranteed()) : Optional.empty(),
                 record.blocked()
-                        .map(refusal -> new Blocked(refusal.code(), refusal.reason(), Remedy.of(refusal.code()))),
-                known.paused(),
-                known.scheduled(),
-                record.possibleLosses().stream().map(OpenLoss::former).toList(),
+                        .map(rejection -> new Blocked(
+                                rejection.code(),
+                                rejection.reason(),
+                                BlockedFailoverRemedies.forCode(rejection.code()))),
+                stored.paused(),
+                stored.scheduled(),
+                record.possibleDataLosses().stream()
+                        .map(PendingDataLossCheck::formerPrimary)
+                        .toList(),
                 record.drift().durabilityRisks());
     }
 }

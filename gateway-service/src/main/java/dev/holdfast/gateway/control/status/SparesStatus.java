@@ -3,36 +3,41 @@ package dev.holdfast.gateway.control.status;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.ClusterSpares.Activation;
-import dev.holdfast.model.replication.SpareWork.Takeover;
+import dev.holdfast.model.replication.PendingSpareWork.Takeover;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Redundancy;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The spares of an N+1 cluster as the status page shows them.
+ * The spares of an N+1 cluster, as shown on the status page.
  *
- * @param epoch grows with each spare that is activated or released
- * @param lacking how many nodes more would have to take traffic, and no spare is left for them
- * @param active the spares that take traffic
- * @param called those that are about to, where webhooks activate spares
- * @param paused of this cluster alone
+ * @param epoch increases whenever a spare is activated or released
+ * @param shortfall the number of missing nodes for which no spare is available
+ * @param active the spares that receive traffic
+ * @param activating the spares that are being activated by webhooks
+ * @param paused the pause of this cluster, regardless of the global pause
  */
 record SparesStatus(
         long epoch,
-        int lacking,
+        int shortfall,
         List<Activation> active,
-        List<Takeover> called,
+        List<Takeover> activating,
         Optional<ClusterPrimary.Pause> paused) {
 
-    /** Empty for a cluster that has none by its nature. */
-    static Optional<SparesStatus> of(ClusterState.Members members) {
-        if (members.cluster().settings().redundancy() != Redundancy.N_PLUS_ONE) {
+    /** Returns empty if the cluster is not N+1. */
+    static Optional<SparesStatus> of(ClusterState.ClusterSnapshot clusterSnapshot) {
+        if (clusterSnapshot.cluster().settings().redundancy() != Redundancy.N_PLUS_ONE) {
             return Optional.empty();
         }
-        ClusterSpares known =
-                members.spares().orElse(ClusterSpares.none(members.cluster().id()));
+        ClusterSpares spares = clusterSnapshot
+                .spares()
+                .orElse(ClusterSpares.none(clusterSnapshot.cluster().id()));
         return Optional.of(new SparesStatus(
-                known.epoch(), known.lacking(), known.active(), known.work().takeovers(), known.paused()));
+                spares.epoch(),
+                spares.shortfall(),
+                spares.active(),
+                spares.pendingWork().takeovers(),
+                spares.paused()));
     }
 }

@@ -1,19 +1,19 @@
 package dev.holdfast.gateway.control.status;
 
-import dev.holdfast.gateway.PlaceSettings;
+import dev.holdfast.gateway.LocalitySettings;
 import dev.holdfast.gateway.RoleSettings;
 import dev.holdfast.gateway.activity.NodeActivity;
-import dev.holdfast.gateway.control.ControlPlaneClosing;
-import dev.holdfast.gateway.distance.RegionDistances;
-import dev.holdfast.gateway.forwarding.ClusterForwardings;
-import dev.holdfast.gateway.routing.Place;
+import dev.holdfast.gateway.control.ControlPlaneShutdownSignal;
+import dev.holdfast.gateway.distance.RegionLatencyMonitor;
+import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
+import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Serves the status from what both planes share. */
+/** Configures the status endpoints, which read from the shared context. */
 @Configuration(proxyBeanMethods = false)
 public class StatusConfiguration {
 
@@ -22,16 +22,16 @@ public class StatusConfiguration {
             ClusterStateReplica replica,
             RoleSettings role,
             NodeActivity activity,
-            ClusterForwardings forwardings,
+            ClusterForwardingRegistry registry,
             JsonMapper mapper,
-            ControlPlaneClosing closing) {
+            ControlPlaneShutdownSignal shutdown) {
         Supplier<StatusView> status = () -> StatusProjection.project(
-                role.routed(replica.state()),
-                replica.inContact(),
+                role.routingState(replica.state()),
+                replica.isConnected(),
                 activity.tableRevision(),
-                activity::of,
-                forwardings::inPanic);
-        return new StatusController(status, new StatusFeed(status, mapper, closing.signal()));
+                activity::nodeView,
+                registry::isInPanic);
+        return new StatusController(status, new StatusFeed(status, mapper, shutdown.signal()));
     }
 
     @Bean
@@ -43,15 +43,15 @@ public class StatusConfiguration {
     GatewayClustersController gatewayClustersController(
             ClusterStateReplica replica,
             RoleSettings role,
-            PlaceSettings place,
-            RegionDistances distances,
+            LocalitySettings locality,
+            RegionLatencyMonitor monitor,
             NodeActivity activity,
-            ClusterForwardings forwardings) {
+            ClusterForwardingRegistry registry) {
         return new GatewayClustersController(
-                () -> role.routed(replica.state()),
+                () -> role.routingState(replica.state()),
                 activity,
-                forwardings,
-                new GatewayClustersController.PlaceOfGateway(
-                        role.isGlobal(), place.place().map(Place::region), distances));
+                registry,
+                new GatewayClustersController.GatewayLocation(
+                        role.isGlobal(), locality.locality().map(Locality::region), monitor));
     }
 }

@@ -18,13 +18,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
-/** The status of the installation as this gateway sees it. */
+/** Serves the system status as seen by this gateway. */
 @RestController
 @RequestMapping("/api/v1/status")
 @Tag(name = "Status")
 final class StatusController {
 
-    /** Enough for every operator's screen, and few enough that forgotten ones do no harm. */
+    /** High enough for all operators, and low enough that abandoned streams are harmless. */
     private static final int MAX_STREAMS = 100;
 
     private final Supplier<StatusView> status;
@@ -57,19 +57,19 @@ final class StatusController {
                             schema = @Schema(implementation = StatusView.class)))
     Mono<Void> stream(@Parameter(hidden = true) HttpMethod method, ServerHttpResponse response) {
         if (method.equals(HttpMethod.HEAD)) {
-            return begin(response).setComplete();
+            return setStreamHeaders(response).setComplete();
         }
         if (!streams.tryAcquire()) {
             throw new ProblemException(
                     ProblemCode.TOO_MANY_REQUESTS,
-                    "This gateway serves at most " + MAX_STREAMS + " status streams at a time; close one.");
+                    "This gateway allows at most " + MAX_STREAMS + " concurrent status streams. Close one and retry.");
         }
-        return begin(response)
+        return setStreamHeaders(response)
                 .writeAndFlushWith(feed.frames(response.bufferFactory()))
                 .doFinally(end -> streams.release());
     }
 
-    private static ServerHttpResponse begin(ServerHttpResponse response) {
+    private static ServerHttpResponse setStreamHeaders(ServerHttpResponse response) {
         response.getHeaders().setContentType(MediaType.TEXT_EVENT_STREAM);
         response.getHeaders().setCacheControl("no-store");
         return response;

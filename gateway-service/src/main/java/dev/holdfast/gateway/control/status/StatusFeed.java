@@ -12,21 +12,20 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The status as server-sent events: whole at once, then whole again on each change, at most five times a second. It is
- * looked at and written once for all listeners, and only while there are any.
+ * Streams the status as server-sent events. The full status is sent on connection and after each change, at most five
+ * times per second. It is polled and serialized once for all subscribers, and only while there are any.
  *
- * <p>A listener that reads slowly misses what was overtaken meanwhile: each event is taken when it is about to be
- * written, and is then the newest.
+ * <p>A slow subscriber skips intermediate events: the latest event is read immediately before it is written.
  */
 final class StatusFeed {
 
-    /** From one look at the status to the next. */
+    /** The polling interval. */
     static final Duration TICK = Duration.ofMillis(200);
 
-    /** Requests come and go all the time: what only counts them is told every so many ticks. */
+    /** Request counts change constantly, so changes that affect only counts are sent at this reduced rate. */
     static final int TICKS_BETWEEN_COUNTS = 5;
 
-    /** Shows both ends of a quiet connection that it still stands. */
+    /** Lets both ends detect that an idle connection is still alive. */
     static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
     private static final String HEARTBEAT_FRAME = ": heartbeat\n\n";
@@ -36,7 +35,11 @@ final class StatusFeed {
     private final Mono<Void> closing;
     private final Flux<Event> events;
 
-    /** @param closing ends all streams, so that the process need not wait for its listeners to leave */
+    /**
+     * Creates the feed.
+     *
+     * @param closing ends all streams, so that shutdown does not wait for subscribers to disconnect
+     */
     StatusFeed(Supplier<StatusView> status, JsonMapper mapper, Mono<Void> closing) {
         this.status = status;
         this.mapper = mapper;
@@ -50,7 +53,7 @@ final class StatusFeed {
                 .refCount();
     }
 
-    /** One listener's stream. Each group of buffers is one event; a group may turn out empty. */
+    /** Returns the stream for one subscriber. Each group of buffers is one event, and may be empty. */
     Flux<Flux<DataBuffer>> frames(DataBufferFactory buffers) {
         AtomicReference<Event> newest = new AtomicReference<>(Event.NONE);
         AtomicReference<Event> written = new AtomicReference<>(Event.NONE);
@@ -67,22 +70,26 @@ final class StatusFeed {
         return Flux.merge(changes, heartbeats).takeUntilOther(closing);
     }
 
-    private Event next(Event held, long tick) {
+    private Event next(Event previous, long tick) {
         StatusView now = status.get();
-        StatusView before = held.view();
+        StatusView before = previous.view();
         boolean onlyCounts = before != null && now.withoutCounts().equals(before.withoutCounts());
         if (now.equals(before) || (onlyCounts && tick % TICKS_BETWEEN_COUNTS != 0)) {
-            return held;
+            return previous;
         }
         String frame = "data: " + mapper.writeValueAsString(now) + "\n\n";
-        return new Event(held.number() + 1, now, frame);
+        return new Event(previous.number() + 1, now, frame);
     }
 
     private static DataBuffer buffer(String frame, DataBufferFactory buffers) {
         return buffers.wrap(frame.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** @param number grows with each event; 0 before the first */
+    /**
+     * A serialized status.
+     *
+     * @param number the sequence number; 0 before the first event
+     */
     private record Event(long number, @Nullable StatusView view, String frame) {
 
         static final Event NONE = new Event(0, null, "");

@@ -7,7 +7,7 @@ import dev.holdfast.gateway.control.status.StatusView.RegionStatus;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
@@ -24,26 +24,32 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Puts what the store says and what this gateway does with it side by side. */
+/** Combines the stored cluster state with the routing state of this gateway. */
 final class StatusProjection {
 
     private StatusProjection() {}
 
     /**
-     * @param state as this gateway routes by it
-     * @param activity what this gateway does with a node
-     * @param inPanic whether this gateway spreads a cluster's requests over all of its nodes
+     * Builds the status view.
+     *
+     * @param state the state that this gateway uses for routing
+     * @param activity returns the routing state of a node
+     * @param inPanic tests whether a cluster is in panic mode on this gateway
      */
     static StatusView project(
             ClusterState state,
-            boolean storeInContact,
+            boolean storeReachable,
             Revision tableRevision,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         List<ClusterStatus> clusters = state.clusters().values().stream()
-                .sorted(Comparator.comparing(members -> members.cluster().id()))
-                .map(members -> cluster(
-                        members, state.lostDependencyOf(members.cluster().id()), activity, inPanic))
+                .sorted(Comparator.comparing(
+                        clusterSnapshot -> clusterSnapshot.cluster().id()))
+                .map(clusterSnapshot -> cluster(
+                        clusterSnapshot,
+                        state.unavailableDependencyOf(clusterSnapshot.cluster().id()),
+                        activity,
+                        inPanic))
                 .toList();
         List<NodeStatus> nodes =
                 clusters.stream().flatMap(cluster -> cluster.members().stream()).toList();
@@ -51,66 +57,68 @@ final class StatusProjection {
                 .sorted(Comparator.comparing(Region::id))
                 .map(region -> region(region, nodes, state.off()))
                 .toList();
-        return new StatusView(tableRevision, storeInContact, state.pausedEverywhere(), regions, clusters);
+        return new StatusView(tableRevision, storeReachable, state.globalPause(), regions, clusters);
     }
 
-    private static RegionStatus region(Region region, List<NodeStatus> all, RegionsOff off) {
+    private static RegionStatus region(Region region, List<NodeStatus> all, DisabledRegions regions) {
         List<NodeStatus> nodes =
                 all.stream().filter(node -> node.region().equals(region.id())).toList();
         return new RegionStatus(
                 region.id(),
                 region.displayName(),
                 region.zones(),
-                off.regions().contains(region.id()),
-                off.shares().getOrDefault(region.id(), RoutingControl.WHOLE),
+                regions.regions().contains(region.id()),
+                regions.shares().getOrDefault(region.id(), RoutingControl.FULL_SHARE),
                 distinct(nodes.stream()),
                 distinct(nodes.stream().filter(NodeStatus::takesTraffic)));
     }
 
-    /** To a global gateway, a regional one is a node of many clusters. */
+    /** On a global gateway, a regional gateway appears as a node of several clusters. */
     private static int distinct(Stream<NodeStatus> nodes) {
         return Math.toIntExact(nodes.map(NodeStatus::id).distinct().count());
     }
 
     private static ClusterStatus cluster(
-            ClusterState.Members members,
+            ClusterState.ClusterSnapshot clusterSnapshot,
             Optional<ClusterId> lostDependency,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
-        boolean panic = inPanic.test(members.cluster().id());
-        List<NodeStatus> nodes = members.nodes().stream()
-                .map(node -> node(node, members, activity.apply(node.id()), panic))
+        boolean panic = inPanic.test(clusterSnapshot.cluster().id());
+        List<NodeStatus> nodes = clusterSnapshot.nodes().stream()
+                .map(node -> node(node, clusterSnapshot, activity.apply(node.id()), panic))
                 .toList();
         return new ClusterStatus(
-                members.cluster().id(),
+                clusterSnapshot.cluster().id(),
                 nodes.size(),
                 count(nodes, node -> node.health() == HealthStatus.HEALTHY),
                 count(nodes, NodeStatus::takesTraffic),
                 panic,
-                PrimaryStatus.of(members),
-                SparesStatus.of(members),
-                members.traffic().flatMap(ClusterTraffic::fault),
+                PrimaryStatus.of(clusterSnapshot),
+                SparesStatus.of(clusterSnapshot),
+                clusterSnapshot.traffic().flatMap(ClusterTraffic::fault),
                 lostDependency,
                 nodes);
     }
 
-    private static NodeStatus node(Node node, ClusterState.Members members, GatewayNodeView seen, boolean panic) {
-        Optional<NodeHealth> health = members.healthOf(node.id());
-        NodePhase phase = node.phase(members.cluster().settings(), health);
-        boolean serves = !members.isCutOff(node)
-                && !members.isSpareAtRest(node)
+    private static NodeStatus node(
+            Node node, ClusterState.ClusterSnapshot clusterSnapshot, GatewayNodeView routing, boolean panic) {
+        Optional<NodeHealth> health = clusterSnapshot.healthOf(node.id());
+        NodePhase phase = node.phase(clusterSnapshot.cluster().settings(), health);
+        boolean serves = !clusterSnapshot.isBlockedByRoutingControl(node)
+                && !clusterSnapshot.isInactiveSpare(node)
                 && node.adminState() == AdminState.ENABLED
                 && node.weight() > 0
                 && phase == NodePhase.SERVING;
-        boolean takesTraffic =
-                panic ? serves : seen.takesTraffic() && seen.ejectedUntil().isEmpty();
+        boolean takesTraffic = panic
+                ? serves
+                : routing.takesTraffic() && routing.ejectedUntil().isEmpty();
         return new NodeStatus(
                 node.id(),
                 node.region(),
                 node.zone(),
                 node.address(),
                 node.weight(),
-                members.roleOf(node.id()),
+                clusterSnapshot.roleOf(node.id()),
                 node.adminState(),
                 phase,
                 health.map(NodeHealth::status).orElse(HealthStatus.UNKNOWN),
@@ -118,11 +126,11 @@ final class StatusProjection {
                 health.map(NodeHealth::since),
                 health.map(NodeHealth::reason),
                 takesTraffic,
-                seen.outstanding(),
-                seen.ejectedUntil());
+                routing.outstanding(),
+                routing.ejectedUntil());
     }
 
-    private static int count(List<NodeStatus> nodes, Predicate<NodeStatus> what) {
-        return Math.toIntExact(nodes.stream().filter(what).count());
+    private static int count(List<NodeStatus> nodes, Predicate<NodeStatus> predicate) {
+        return Math.toIntExact(nodes.stream().filter(predicate).count());
     }
 }

@@ -17,16 +17,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Regions, clusters and nodes as one gateway sees them: to a global one, regional gateways are the nodes of each cluster.
+ * Regions, clusters and nodes as seen by one gateway. On a global gateway, the nodes of each cluster are the regional
+ * gateways.
  *
- * @param tableRevision of the routing table that this gateway routes by
- * @param storeInContact whether the cluster-state store answers; if not, this is the last state known
- * @param pausedEverywhere no failover begins by itself in any cluster while it is present
+ * @param tableRevision the revision of the current routing table
+ * @param storeReachable whether the cluster state store is reachable; if not, this is the last known state
+ * @param globalPause if present, automatic failover is paused for all clusters
  */
 public record StatusView(
         Revision tableRevision,
-        boolean storeInContact,
-        Optional<ClusterPrimary.Pause> pausedEverywhere,
+        boolean storeReachable,
+        Optional<ClusterPrimary.Pause> globalPause,
         List<RegionStatus> regions,
         List<ClusterStatus> clusters) {
 
@@ -35,12 +36,12 @@ public record StatusView(
         clusters = List.copyOf(clusters);
     }
 
-    /** The same without the numbers that change with every request. */
+    /** Returns a copy without the counters that change with every request. */
     StatusView withoutCounts() {
         return new StatusView(
                 tableRevision,
-                storeInContact,
-                pausedEverywhere,
+                storeReachable,
+                globalPause,
                 regions,
                 clusters.stream()
                         .map(cluster -> cluster.withMembers(cluster.members().stream()
@@ -50,12 +51,12 @@ public record StatusView(
     }
 
     /**
-     * A region.
+     * The status of a region.
      *
-     * @param off whether its routing control lets no traffic go there
-     * @param share percent of its usual traffic that it gets while it is on
-     * @param nodes how many nodes it has, over all clusters
-     * @param takingTraffic how many of them get requests from this gateway
+     * @param off whether its routing control is off
+     * @param share the percentage of its normal traffic that it receives while it is on
+     * @param nodes the number of nodes, over all clusters
+     * @param takingTraffic the number of nodes that receive requests from this gateway
      */
     public record RegionStatus(
             RegionId id,
@@ -67,16 +68,16 @@ public record StatusView(
             int takingTraffic) {}
 
     /**
-     * A cluster.
+     * The status of a cluster.
      *
-     * @param healthy how many nodes a quorum holds healthy
-     * @param takingTraffic how many nodes get requests from this gateway
-     * @param panic so few nodes are fit that this gateway spreads requests over all of them
-     * @param primary of an active-passive cluster, once it is known
-     * @param spares of an N+1 cluster
-     * @param fault that gateways inject for a drill; it ends by itself, and may have
-     * @param lostDependency a cluster that this one's checks depend on and that is down: failed checks turn no node unhealthy
-     * @param members ordered by id
+     * @param healthy the number of nodes that a quorum of observers considers healthy
+     * @param takingTraffic the number of nodes that receive requests from this gateway
+     * @param panic whether so few nodes are available that this gateway routes to all of them
+     * @param primary the primary of an active-passive cluster, if known
+     * @param spares the spares of an N+1 cluster
+     * @param fault the injected fault, which may already have expired
+     * @param lostDependency a dependency that is down; while it is, failed checks do not mark nodes unhealthy
+     * @param members sorted by ID
      */
     public record ClusterStatus(
             ClusterId id,
@@ -101,14 +102,14 @@ public record StatusView(
     }
 
     /**
-     * A node.
+     * The status of a node.
      *
      * @param health the verdict of the observers
-     * @param since when the verdict changed; empty while there is none
-     * @param reason for the verdict, in words; empty while there is none
-     * @param takesTraffic whether this gateway gives it new requests
-     * @param outstanding requests of this gateway that it has not answered yet
-     * @param ejectedUntil set while this gateway has ejected it on what it saw itself
+     * @param since when the verdict last changed; empty if there is none
+     * @param reason a human-readable reason for the verdict; empty if there is none
+     * @param takesTraffic whether this gateway sends new requests to the node
+     * @param outstanding in-flight requests from this gateway
+     * @param ejectedUntil present while outlier detection on this gateway has ejected the node
      */
     public record NodeStatus(
             NodeId id,

@@ -1,4 +1,4 @@
-/** What this gateway knows and does, from memory: it answers with every other service and the store down. */
+/** Status endpoints. They are served from memory, so they work while the store and all other services are down. */
 @NullMarked
 package dev.holdfast.gateway.control.status;
 

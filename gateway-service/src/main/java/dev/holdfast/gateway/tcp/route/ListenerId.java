@@ -2,7 +2,7 @@ package dev.holdfast.gateway.tcp.route;
 
 import dev.holdfast.model.topology.ClusterId;
 
-/** Names a listener; it stays the same when the port moves. */
+/** Identifies a listener, independent of its port. */
 public record ListenerId(ClusterId cluster, ListenerKind kind) {
 
     @Override

@@ -3,11 +3,11 @@ package dev.holdfast.gateway.tcp.route;
 import dev.holdfast.model.replication.PostgresSettings.Listeners;
 import java.util.Optional;
 
-/** Where a listener leads to. */
+/** The type of node that a listener routes to. */
 public enum ListenerKind {
-    /** To the primary of the newest epoch. */
+    /** Routes to the primary of the latest epoch. */
     READ_WRITE("read-write"),
-    /** To healthy standbys that lag no further than declared. */
+    /** Routes to healthy standbys within the lag limit. */
     READ_ONLY("read-only");
 
     private final String tag;
@@ -16,12 +16,12 @@ public enum ListenerKind {
         this.tag = tag;
     }
 
-    /** As it stands in metrics, logs and documents. */
+    /** Returns the name that is used in metrics, logs and API documents. */
     public String tag() {
         return tag;
     }
 
-    /** The port declared for it; empty when there is none. */
+    /** Returns the declared port, or empty if there is none. */
     public Optional<Integer> portIn(Listeners declared) {
         return switch (this) {
             case READ_WRITE -> declared.readWrite();

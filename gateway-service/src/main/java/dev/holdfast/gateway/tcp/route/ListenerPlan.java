@@ -11,39 +11,39 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The listeners that a state declares.
+ * The assignment of declared listeners to ports.
  *
- * @param ports the listener of each port to open
- * @param unserved declared listeners that get no port, ordered by cluster
+ * @param ports the listener for each port to open
+ * @param unserved declared listeners that get no port, sorted by cluster
  */
-public record ListenerPlan(Map<Integer, ListenerId> ports, List<Unserved> unserved) {
+public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener> unserved) {
 
     public ListenerPlan {
         ports = Map.copyOf(ports);
         unserved = List.copyOf(unserved);
     }
 
-    /** A declared listener that is not open, and why. */
-    public record Unserved(ListenerId listener, int port, String reason) {}
+    /** A declared listener that is not open, with the reason. */
+    public record UnservedListener(ListenerId listener, int port, String reason) {}
 
     /**
-     * The plan for {@code state}. Of two listeners that declare the same port, the one of the cluster with the lower id has
-     * it, on every gateway.
+     * Builds the plan for {@code state}. If two listeners declare the same port, the cluster with the lower ID gets it
+     * on every gateway.
      *
-     * @param own ports that this gateway needs for itself
+     * @param reservedPorts ports that the gateway uses itself
      */
-    public static ListenerPlan of(ClusterState state, Set<Integer> own) {
+    public static ListenerPlan of(ClusterState state, Set<Integer> reservedPorts) {
         Map<Integer, ListenerId> ports = new HashMap<>();
-        List<Unserved> unserved = new ArrayList<>();
-        new TreeMap<>(state.clusters()).forEach((cluster, members) -> {
+        List<UnservedListener> unserved = new ArrayList<>();
+        new TreeMap<>(state.clusters()).forEach((cluster, clusterSnapshot) -> {
             for (ListenerKind kind : ListenerKind.values()) {
                 ListenerId id = new ListenerId(cluster, kind);
-                kind.portIn(declared(members)).ifPresent(port -> {
+                kind.portIn(declared(clusterSnapshot)).ifPresent(port -> {
                     ListenerId other = ports.get(port);
-                    if (own.contains(port)) {
-                        unserved.add(new Unserved(id, port, "the port is one of the gateway's own"));
+                    if (reservedPorts.contains(port)) {
+                        unserved.add(new UnservedListener(id, port, "the port is reserved by the gateway"));
                     } else if (other != null) {
-                        unserved.add(new Unserved(id, port, "the port is that of the " + other));
+                        unserved.add(new UnservedListener(id, port, "the port is already used by the " + other));
                     } else {
                         ports.put(port, id);
                     }
@@ -53,9 +53,10 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<Unserved> unserv
         return new ListenerPlan(ports, unserved);
     }
 
-    /** What the cluster declares; {@link Listeners#NONE} when its nodes are no PostgreSQL servers. */
-    public static Listeners declared(ClusterState.Members members) {
-        return members.cluster()
+    /** Returns the declared listeners, or {@link Listeners#NONE} if the cluster is not PostgreSQL. */
+    public static Listeners declared(ClusterState.ClusterSnapshot clusterSnapshot) {
+        return clusterSnapshot
+                .cluster()
                 .settings()
                 .postgresql()
                 .map(PostgresSettings::listeners)

@@ -12,67 +12,72 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Leads to standbys, and never to the primary.
+ * Routes to standbys, and never to the primary.
  *
- * @param epoch 0 while no primary is known, and nobody known to be a standby
- * @param standbys the healthy ones whose history is that of the primary, ordered by id
+ * @param epoch 0 if the primary, and therefore the set of standbys, is unknown
+ * @param standbys the healthy standbys whose history matches that of the primary, sorted by ID
  */
 public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRoute {
 
-    /** Nothing is known, so nothing new is let through, and nothing that is open is closed. */
+    /** The route without a known primary: it admits no new connections and closes no existing ones. */
     public static final ReadOnlyRoute UNKNOWN = new ReadOnlyRoute(0, List.of());
 
     /**
-     * A standby that connections may stay on.
+     * A standby on which existing connections may continue.
      *
-     * @param weight its share of new connections relative to its peers; above 0 when it takes new ones
-     * @param takesNew whether it is in service and lags no further than declared
+     * @param weight the relative share of new connections; positive if it accepts them
+     * @param acceptsNew whether it is in service and within the lag limit
      */
-    public record Standby(TcpTarget target, int weight, boolean takesNew) {}
+    public record Standby(TcpTarget target, int weight, boolean acceptsNew) {}
 
     public ReadOnlyRoute {
         standbys = List.copyOf(standbys);
     }
 
     /**
-     * Standbys in regions that are off take new connections only while no other one can: readers have nowhere else to go.
+     * Builds the route. Standbys in regions that are off accept new connections only if no other standby can.
      *
-     * @param withinLag nodes whose agents say that they lag no further than declared
+     * @param withinLag nodes whose agents report that they are within the lag limit
      */
-    public static ReadOnlyRoute of(ClusterState.Members members, FollowedPrimary followed, Set<NodeId> withinLag) {
-        return followed.record()
+    public static ReadOnlyRoute of(
+            ClusterState.ClusterSnapshot clusterSnapshot, TrackedPrimary trackedPrimary, Set<NodeId> withinLag) {
+        return trackedPrimary
+                .record()
                 .map(record -> {
-                    List<Node> fit = fit(members, record);
-                    List<Node> ready = fit.stream()
-                            .filter(node -> members.couldTakeTraffic(node) && withinLag.contains(node.id()))
+                    List<Node> eligible = eligibleStandbys(clusterSnapshot, record);
+                    List<Node> ready = eligible.stream()
+                            .filter(node -> clusterSnapshot.couldTakeTraffic(node) && withinLag.contains(node.id()))
                             .toList();
-                    boolean allOff = ready.stream().allMatch(members::isOff);
+                    boolean allOff = ready.stream().allMatch(clusterSnapshot::isInDisabledRegion);
                     return new ReadOnlyRoute(
-                            record.number().epoch(),
-                            fit.stream()
+                            record.fencingToken().epoch(),
+                            eligible.stream()
                                     .map(node -> new Standby(
                                             TcpTarget.of(node),
-                                            members.share(node),
-                                            ready.contains(node) && (allOff || !members.isOff(node))))
+                                            clusterSnapshot.share(node),
+                                            ready.contains(node)
+                                                    && (allOff || !clusterSnapshot.isInDisabledRegion(node))))
                                     .toList());
                 })
                 .orElse(UNKNOWN);
     }
 
-    /** The standbys that would take new connections if they lag no further than declared, which their agents know. */
-    public static List<Node> toBeAsked(ClusterState.Members members, FollowedPrimary followed) {
-        return followed.record().stream()
-                .flatMap(record -> fit(members, record).stream())
-                .filter(node -> members.couldTakeTraffic(node)
+    /** Returns the standbys that would accept new connections if their agents report an acceptable lag. */
+    public static List<Node> standbysToProbe(
+            ClusterState.ClusterSnapshot clusterSnapshot, TrackedPrimary trackedPrimary) {
+        return trackedPrimary.record().stream()
+                .flatMap(record -> eligibleStandbys(clusterSnapshot, record).stream())
+                .filter(node -> clusterSnapshot.couldTakeTraffic(node)
                         && node.failover().agent().isPresent())
                 .toList();
     }
 
-    private static List<Node> fit(ClusterState.Members members, PrimaryRecord record) {
-        return members.nodes().stream()
-                .filter(node -> !node.id().equals(record.reign().primary())
-                        && !record.doubtful().contains(node.id())
-                        && members.healthOf(node.id())
+    private static List<Node> eligibleStandbys(ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record) {
+        return clusterSnapshot.nodes().stream()
+                .filter(node -> !node.id().equals(record.primaryState().primary())
+                        && !record.pendingReinit().contains(node.id())
+                        && clusterSnapshot
+                                .healthOf(node.id())
                                 .filter(NodeHealth::routable)
                                 .isPresent())
                 .toList();
@@ -88,23 +93,23 @@ public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRo
     }
 
     @Override
-    public boolean keeps(TcpTarget target) {
-        return epoch == 0 || admits(target);
+    public boolean allowsExisting(TcpTarget target) {
+        return epoch == 0 || allowsNew(target);
     }
 
     @Override
-    public boolean admits(TcpTarget target) {
+    public boolean allowsNew(TcpTarget target) {
         return standbys.stream().anyMatch(standby -> standby.target().equals(target));
     }
 
-    /** The standby with the fewest connections for its weight. */
+    /** Selects the standby with the fewest connections relative to its weight. */
     @Override
     public Optional<TcpTarget> choose(Set<TcpTarget> tried, ToIntFunction<TcpTarget> open, int turn) {
         Optional<Standby> best = Optional.empty();
         long bestOpen = 0;
         for (int i = 0; i < standbys.size(); i++) {
             Standby standby = standbys.get((int) ((Integer.toUnsignedLong(turn) + i) % standbys.size()));
-            if (!standby.takesNew() || tried.contains(standby.target())) {
+            if (!standby.acceptsNew() || tried.contains(standby.target())) {
                 continue;
             }
             long withThis = open.applyAsInt(standby.target()) + 1L;
@@ -117,19 +122,19 @@ public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRo
         return best.map(Standby::target);
     }
 
-    /** A standby that takes no clients is passed over: its agent says no when it is asked how far it lags. */
+    /** No readiness probe is needed, because the lag probe fails for a standby that does not accept clients. */
     @Override
     public Optional<Endpoint> agent() {
         return Optional.empty();
     }
 
     @Override
-    public Optional<TcpRoute> onceTaken() {
+    public Optional<TcpRoute> afterPromotion() {
         return Optional.empty();
     }
 
     @Override
     public String explanation() {
-        return "their nodes are no healthy standbys of epoch " + epoch + " any more";
+        return "their nodes are no longer healthy standbys in epoch " + epoch;
     }
 }

@@ -10,81 +10,89 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Leads to the primary of the newest epoch.
+ * Routes to the primary of the latest epoch.
  *
- * @param epoch 0 while no primary is known
- * @param primary who alone may be primary in this epoch; empty when it is unknown or not one of the nodes
- * @param standing whether clients are led there
- * @param agent the primary's
+ * @param epoch 0 if no primary is known
+ * @param primary the only node that may be primary in this epoch; empty if it is unknown or not a cluster member
+ * @param availability whether new connections are routed to the primary
+ * @param agent the agent of the primary
  */
-public record ReadWriteRoute(long epoch, Optional<TcpTarget> primary, Standing standing, Optional<Endpoint> agent)
+public record ReadWriteRoute(
+        long epoch, Optional<TcpTarget> primary, PrimaryAvailability availability, Optional<Endpoint> agent)
         implements TcpRoute {
 
-    /** How far the primary is. */
-    public enum Standing {
-        /** It has been seen as primary, and no other one is being made. */
-        LEADS,
-        /** It is being promoted: as soon as it takes clients it leads. */
-        COMES,
-        /** It may be replaced, or nobody knows whether it is one. */
-        DOUBTFUL
+    /** Whether the primary can receive new connections. */
+    public enum PrimaryAvailability {
+        /** The node is confirmed as primary, and is not being replaced. */
+        CONFIRMED,
+        /** The node is being promoted, and receives connections as soon as it accepts clients. */
+        PROMOTING,
+        /** The node may be replaced, or is not confirmed as primary. */
+        UNCONFIRMED
     }
 
-    /** Nothing is known, so nothing new is let through, and nothing that is open is closed. */
+    /** The route without a known primary: it admits no new connections and closes no existing ones. */
     public static final ReadWriteRoute UNKNOWN =
-            new ReadWriteRoute(0, Optional.empty(), Standing.DOUBTFUL, Optional.empty());
+            new ReadWriteRoute(0, Optional.empty(), PrimaryAvailability.UNCONFIRMED, Optional.empty());
 
-    public static ReadWriteRoute of(ClusterState.Members members, FollowedPrimary followed) {
-        return followed.record().map(record -> of(members, record)).orElse(UNKNOWN);
+    public static ReadWriteRoute of(ClusterState.ClusterSnapshot clusterSnapshot, TrackedPrimary trackedPrimary) {
+        return trackedPrimary
+                .record()
+                .map(record -> of(clusterSnapshot, record))
+                .orElse(UNKNOWN);
     }
 
-    private static ReadWriteRoute of(ClusterState.Members members, PrimaryRecord record) {
-        NodeId primary = record.reign().primary();
-        Optional<Node> node = members.nodes().stream()
+    private static ReadWriteRoute of(ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record) {
+        NodeId primary = record.primaryState().primary();
+        Optional<Node> node = clusterSnapshot.nodes().stream()
                 .filter((Node member) -> member.id().equals(primary))
                 .findFirst();
         return new ReadWriteRoute(
-                record.number().epoch(),
+                record.fencingToken().epoch(),
                 node.map(TcpTarget::of),
-                standing(record),
+                availability(record),
                 node.flatMap(known -> known.failover().agent()));
     }
 
-    private static Standing standing(PrimaryRecord record) {
-        Standing known = record.reign().confirmed() ? Standing.LEADS : Standing.DOUBTFUL;
+    private static PrimaryAvailability availability(PrimaryRecord record) {
+        PrimaryAvailability known =
+                record.primaryState().confirmed() ? PrimaryAvailability.CONFIRMED : PrimaryAvailability.UNCONFIRMED;
         return switch (record.phase()) {
-            case FENCING -> Standing.DOUBTFUL;
-            case PROMOTING -> Standing.COMES;
+            case FENCING -> PrimaryAvailability.UNCONFIRMED;
+            case PROMOTING -> PrimaryAvailability.PROMOTING;
             case STEADY, SUSPECTED, REPOINTING, VERIFYING, RECOVERING, BLOCKED -> known;
         };
     }
 
-    /** While the old primary is being fenced it is still the only one, and sessions on it may end as its agent ends them. */
+    /** During fencing, the old primary is still the only primary, and its agent is left to terminate its sessions. */
     @Override
-    public boolean keeps(TcpTarget target) {
+    public boolean allowsExisting(TcpTarget target) {
         return epoch == 0 || primary.filter(target::equals).isPresent();
     }
 
     @Override
-    public boolean admits(TcpTarget target) {
-        return standing == Standing.LEADS && primary.filter(target::equals).isPresent();
+    public boolean allowsNew(TcpTarget target) {
+        return availability == PrimaryAvailability.CONFIRMED
+                && primary.filter(target::equals).isPresent();
     }
 
     @Override
     public Optional<TcpTarget> choose(Set<TcpTarget> tried, ToIntFunction<TcpTarget> open, int turn) {
-        return standing == Standing.LEADS ? primary.filter(target -> !tried.contains(target)) : Optional.empty();
+        return availability == PrimaryAvailability.CONFIRMED
+                ? primary.filter(target -> !tried.contains(target))
+                : Optional.empty();
     }
 
     @Override
-    public Optional<TcpRoute> onceTaken() {
-        return standing == Standing.COMES
-                ? Optional.of(new ReadWriteRoute(epoch, primary, Standing.LEADS, agent))
+    public Optional<TcpRoute> afterPromotion() {
+        return availability == PrimaryAvailability.PROMOTING
+                ? Optional.of(new ReadWriteRoute(epoch, primary, PrimaryAvailability.CONFIRMED, agent))
                 : Optional.empty();
     }
 
     @Override
     public String explanation() {
         return "the primary of epoch " + epoch + " is "
-                + primary.map(target -> target.node().value()).orElse("none of the nodes");
+                + primary.map(target -> target.node().value()).orElse("not a cluster member");
     }
 }

@@ -5,33 +5,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
-/** Where the connections of one listener may lead, by the newest state known. */
+/** The allowed targets for the connections of one listener, according to the latest known state. */
 public sealed interface TcpRoute permits ReadWriteRoute, ReadOnlyRoute {
 
-    /** Whether an established connection to {@code target} may go on. */
-    boolean keeps(TcpTarget target);
+    /** Returns whether an established connection to {@code target} may continue. */
+    boolean allowsExisting(TcpTarget target);
 
-    /** Whether a connection that has just been made to {@code target} may be used. */
-    boolean admits(TcpTarget target);
+    /** Returns whether a connection that has just been opened to {@code target} may be used. */
+    boolean allowsNew(TcpTarget target);
 
     /**
-     * Where a new connection leads; empty when it has to wait.
+     * Selects the target for a new connection, or returns empty if the connection must wait.
      *
-     * @param tried targets that have just refused it
-     * @param open how many connections of this gateway lead to a target
-     * @param turn grows with each choice, so that equal targets take turns; any number
+     * @param tried targets that have just refused the connection
+     * @param open returns the number of connections from this gateway to a target
+     * @param turn any counter that increases with each call, used to rotate among equal targets
      */
     Optional<TcpTarget> choose(Set<TcpTarget> tried, ToIntFunction<TcpTarget> open, int turn);
 
-    /** Who knows whether the one node that it leads to takes clients; empty when it leads to several, or nobody does. */
+    /**
+     * Returns the agent that reports whether the single target accepts clients. Empty if there are several targets or
+     * no agent.
+     */
     Optional<Endpoint> agent();
 
     /**
-     * Where connections lead once the agent has said that its node takes clients; empty when that changes nothing. A node that is
-     * being made primary does so before the store knows.
+     * Returns the route that applies once the agent reports that its node accepts clients, or empty if it would be the
+     * same. A promoted node accepts clients before the store records it.
      */
-    Optional<TcpRoute> onceTaken();
+    Optional<TcpRoute> afterPromotion();
 
-    /** Why the connections that it doesn't keep can't go on, for people. */
+    /** Returns a human-readable reason for closing the connections that this route does not allow. */
     String explanation();
 }

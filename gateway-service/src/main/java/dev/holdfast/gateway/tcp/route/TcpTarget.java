@@ -4,7 +4,10 @@ import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 
-/** A node where it listens now. The same node at another address is another target: nothing says that it is the same server. */
+/**
+ * A node and its current address. The same node at another address is a different target, because it may be a different
+ * server.
+ */
 public record TcpTarget(NodeId node, Endpoint address) {
 
     public static TcpTarget of(Node node) {

@@ -1,4 +1,4 @@
-/** Which TCP ports a gateway opens and where their connections may lead, as pure functions of the cluster state. */
+/** Derives the TCP ports to open and their allowed targets, as pure functions of the cluster state. */
 @NullMarked
 package dev.holdfast.gateway.tcp.route;
 

@@ -20,12 +20,12 @@ import reactor.test.StepVerifier;
 class StatusFeedTest {
 
     private final AtomicLong revision = new AtomicLong(1);
-    private final AtomicInteger looks = new AtomicInteger();
+    private final AtomicInteger polls = new AtomicInteger();
 
     private StatusFeed feed() {
         return new StatusFeed(
                 () -> {
-                    looks.incrementAndGet();
+                    polls.incrementAndGet();
                     return new StatusView(new Revision(revision.get()), true, Optional.empty(), List.of(), List.of());
                 },
                 HoldfastJson.jsonMapper(),
@@ -42,7 +42,7 @@ class StatusFeedTest {
     }
 
     @Test
-    void saysNothingButHeartbeatsWhileNothingChanges() {
+    void sendsOnlyHeartbeatsWhileStatusIsUnchanged() {
         StepVerifier.withVirtualTime(() -> frames(feed()).map(StatusFeedTest::text))
                 .expectSubscription()
                 .assertNext(frame -> assertThat(frame).startsWith("data: {\"tableRevision\":1"))
@@ -54,7 +54,7 @@ class StatusFeedTest {
     }
 
     @Test
-    void tellsAtMostOneChangeATick() {
+    void sendsAtMostOneEventPerTick() {
         StepVerifier.withVirtualTime(() -> frames(feed()).map(StatusFeedTest::text))
                 .expectSubscription()
                 .expectNextCount(1)
@@ -68,7 +68,7 @@ class StatusFeedTest {
     }
 
     @Test
-    void givesAReaderThatFellBehindTheNewestAndNothingTwice() {
+    void sendsLatestEventOnceToSlowSubscriber() {
         StepVerifier.withVirtualTime(() -> frames(feed()).concatMap(frame -> Mono.just(frame), 1), 0)
                 .expectSubscription()
                 .thenAwait(StatusFeed.TICK)
@@ -85,16 +85,16 @@ class StatusFeedTest {
     }
 
     @Test
-    void looksOnceForAllListenersAndNotAtAllWithoutAny() {
+    void pollsOnceForAllSubscribersAndNeverWithoutAny() {
         StepVerifier.withVirtualTime(() -> {
                     StatusFeed feed = feed();
-                    assertThat(looks).hasValue(0);
+                    assertThat(polls).hasValue(0);
                     return Flux.merge(frames(feed), frames(feed), frames(feed));
                 })
                 .expectSubscription()
                 .expectNextCount(3)
                 .thenAwait(StatusFeed.TICK.multipliedBy(2))
-                .then(() -> assertThat(looks).hasValue(3))
+                .then(() -> assertThat(polls).hasValue(3))
                 .thenCancel()
                 .verify(Duration.ofSeconds(10));
     }

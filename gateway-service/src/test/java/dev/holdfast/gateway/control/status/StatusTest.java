@@ -3,8 +3,8 @@ package dev.holdfast.gateway.control.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.gateway.control.ActivityForTests;
-import dev.holdfast.gateway.control.ControlPlaneForTests;
+import dev.holdfast.gateway.control.ControlPlaneFixture;
+import dev.holdfast.gateway.control.FakeNodeActivity;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Duration;
@@ -22,15 +22,15 @@ import reactor.test.StepVerifier;
 class StatusTest {
 
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(InstantSource.system());
-    private final ActivityForTests activity = new ActivityForTests();
-    private ControlPlaneForTests plane;
+    private final FakeNodeActivity activity = new FakeNodeActivity();
+    private ControlPlaneFixture plane;
     private WebTestClient client;
 
     @BeforeEach
     void start() {
-        Installation.declare(store);
-        plane = ControlPlaneForTests.start(store, activity);
-        client = plane.caller("read");
+        StatusFixtures.declare(store);
+        plane = ControlPlaneFixture.start(store, activity);
+        client = plane.clientWithScope("read");
         await().until(() -> !status().contains("\"clusters\":[]"));
     }
 
@@ -64,13 +64,13 @@ class StatusTest {
     }
 
     @Test
-    void showsRegionsClustersAndNodesAlsoWhenTheStoreIsAway() {
-        activity.tell("node-2", true, 3, Optional.of(Instant.parse("2026-01-01T11:00:00Z")));
-        Installation.setAdminState(store, "node-3", AdminState.DRAINING);
-        activity.tell("node-3", false, 1, Optional.empty());
+    void showsStatusWhileStoreIsUnreachable() {
+        activity.setNodeState("node-2", true, 3, Optional.of(Instant.parse("2026-01-01T11:00:00Z")));
+        StatusFixtures.setAdminState(store, "node-3", AdminState.DRAINING);
+        activity.setNodeState("node-3", false, 1, Optional.empty());
         await().until(() -> status().contains("DRAINING"));
-        store.goAway();
-        await().until(() -> status().contains("\"storeInContact\":false"));
+        store.startOutage();
+        await().until(() -> status().contains("\"storeReachable\":false"));
 
         client.get()
                 .uri("/api/v1/status")
@@ -81,7 +81,7 @@ class StatusTest {
                 .json("""
                         {
                           "tableRevision": 7,
-                          "storeInContact": false,
+                          "storeReachable": false,
                           "regions": [
                             {"id": "eu", "displayName": "Europe", "zones": ["a", "b"], "nodes": 3, "takingTraffic": 1}
                           ],
@@ -90,7 +90,7 @@ class StatusTest {
                             "members": [
                               {"id": "node-1", "region": "eu", "zone": "a", "address": "10.0.0.1:8080", "weight": 1,
                                "adminState": "ENABLED", "phase": "SERVING", "health": "HEALTHY",
-                               "since": "2026-01-01T10:00:00Z", "reason": "2 of 3 observers hold it up",
+                               "since": "2026-01-01T10:00:00Z", "reason": "2 of 3 observers report it up",
                                "takesTraffic": true, "outstanding": 0},
                               {"id": "node-2", "takesTraffic": false, "outstanding": 3,
                                "ejectedUntil": "2026-01-01T11:00:00Z"},
@@ -117,8 +117,8 @@ class StatusTest {
     }
 
     @Test
-    void showsTheRoleOfEachNodeAndThePrimaryOfAClusterThatHasOne() {
-        Installation.declareOrders(store);
+    void showsNodeRolesAndPrimary() {
+        StatusFixtures.declareOrders(store);
         await().until(() -> status().contains("pg-2"));
 
         client.get()
@@ -137,28 +137,28 @@ class StatusTest {
     }
 
     @Test
-    void showsInWhosePlaceSparesTakeTrafficAndWhatKeepsOthersFromIt() {
-        Installation.callSpares(store);
+    void showsActiveAndBlockedSpares() {
+        StatusFixtures.activateSpares(store);
         await().until(() -> status().contains("PROMOTING"));
         client.get().uri("/api/v1/status").exchange().expectBody().json("""
                 {"clusters": [{"id": "shop", "spares": {
-                  "epoch": 2, "lacking": 1,
-                  "active": [{"spare": "node-2", "lost": "node-1", "since": "2026-01-01T10:00:00Z"}],
-                  "called": [{"spare": "node-3", "step": "PROMOTING", "blocked": "503"}]}}]}""");
+                  "epoch": 2, "shortfall": 1,
+                  "active": [{"spare": "node-2", "replacedNode": "node-1", "since": "2026-01-01T10:00:00Z"}],
+                  "activating": [{"spare": "node-3", "step": "PROMOTING", "blocked": "503"}]}}]}""");
     }
 
     @Test
-    void showsForWhoseSakeFailedChecksDoNotCount() {
-        Installation.declareOrders(store);
-        Installation.failOverWhatTheShopDependsOn(store);
+    void showsLostDependency() {
+        StatusFixtures.declareOrders(store);
+        StatusFixtures.failOverShopDependency(store);
         await().until(() -> status().contains("\"lostDependency\""));
         client.get().uri("/api/v1/status").exchange().expectBody().json("""
                 {"clusters": [{"id": "orders"}, {"id": "shop", "lostDependency": "orders"}]}""");
     }
 
     @Test
-    void showsTheFaultOfADrill() {
-        Installation.injectFault(store);
+    void showsInjectedFault() {
+        StatusFixtures.injectFault(store);
         await().until(() -> status().contains("\"fault\""));
         client.get().uri("/api/v1/status").exchange().expectBody().json("""
                 {"clusters": [{"id": "shop", "fault": {"delay": "200ms", "abort": 503, "percent": 10, "by": "ann"}}]}""");
@@ -166,35 +166,35 @@ class StatusTest {
 
     @Test
     void showsThatARegionIsOff() {
-        Installation.turnOff(store);
+        StatusFixtures.turnRegionOff(store);
         await().until(() -> status().contains("\"off\":true"));
     }
 
     @Test
-    void showsWhyALostPrimaryIsNotReplacedAndWhatToDo() {
-        Installation.declareOrders(store);
-        Installation.blockAndPause(store);
-        await().until(() -> status().contains("BLOCKED") && status().contains("pausedEverywhere"));
+    void showsReasonAndRemedyForBlockedFailover() {
+        StatusFixtures.declareOrders(store);
+        StatusFixtures.blockAndPause(store);
+        await().until(() -> status().contains("BLOCKED") && status().contains("globalPause"));
 
         client.get().uri("/api/v1/status").exchange().expectBody().json("""
-                {"pausedEverywhere": {"by": "ann", "reason": "new switch"},
+                {"globalPause": {"by": "ann", "reason": "new switch"},
                  "clusters": [
                   {"id": "orders", "primary": {
-                    "phase": "BLOCKED", "claimed": {"required": 0, "standbys": []},
+                    "phase": "BLOCKED", "guaranteed": {"required": 0, "standbys": []},
                     "blocked": {"code": "FLAPPING", "reason": "3 failovers in an hour",
-                                "remedy": "Find out why the primary was lost so often, then let failovers go on."},
+                                "remedy": "Investigate the repeated primary failures, then acknowledge the flapping."},
                     "paused": {"by": "ann", "reason": "new switch"},
                     "scheduled": {"at": "2026-03-01T03:00:00Z", "from": "pg-1", "by": "bob"},
-                    "openLosses": ["pg-3"], "durabilityRisks": []}},
+                    "pendingDataLossChecks": ["pg-3"], "durabilityRisks": []}},
                   {"id": "shop"}
                 ]}""");
     }
 
     @Test
     void countsEveryServingNodeAsTakingTrafficInPanic() {
-        activity.tell("node-1", false, 0, Optional.empty());
-        activity.tell("node-2", false, 0, Optional.empty());
-        Installation.failMostOfTheShop(store);
+        activity.setNodeState("node-1", false, 0, Optional.empty());
+        activity.setNodeState("node-2", false, 0, Optional.empty());
+        StatusFixtures.failMostShopNodes(store);
         await().until(() -> status().contains("\"panic\":true"));
 
         client.get()
@@ -206,12 +206,12 @@ class StatusTest {
     }
 
     @Test
-    void aGlobalGatewayShowsWhichRegionalOnesItLeadsTo() {
-        Installation.declareGateways(store);
-        activity.tell("gateway-1", true, 5, Optional.empty());
+    void globalGatewayShowsRegionalGatewaysAsNodes() {
+        StatusFixtures.declareGateways(store);
+        activity.setNodeState("gateway-1", true, 5, Optional.empty());
         String[] role = {"--holdfast.gateway.role=GLOBAL", "--holdfast.gateway.regional-gateways=gateways"};
-        try (ControlPlaneForTests global = ControlPlaneForTests.start(store, activity, role)) {
-            WebTestClient reader = global.caller("read");
+        try (ControlPlaneFixture global = ControlPlaneFixture.start(store, activity, role)) {
+            WebTestClient reader = global.clientWithScope("read");
             await().untilAsserted(() ->
                     reader.get().uri("/api/v1/status").exchange().expectBody().json("""
                             {"regions": [{"id": "eu", "nodes": 1, "takingTraffic": 1}],
@@ -229,17 +229,17 @@ class StatusTest {
     }
 
     @Test
-    void streamsTheWholeStatusAtOnceAndAfterEachChange() {
+    void streamsFullStatusOnConnectAndAfterChanges() {
         StepVerifier.create(stream())
                 .assertNext(first -> assertThat(first).contains("\"node-1\"").doesNotContain("MAINTENANCE"))
-                .then(() -> Installation.setAdminState(store, "node-1", AdminState.MAINTENANCE))
+                .then(() -> StatusFixtures.setAdminState(store, "node-1", AdminState.MAINTENANCE))
                 .assertNext(second -> assertThat(second).contains("MAINTENANCE"))
                 .thenCancel()
                 .verify(Duration.ofSeconds(10));
     }
 
     @Test
-    void endsTheStreamsWhenTheGatewayStops() {
+    void completesStreamsOnShutdown() {
         StepVerifier.create(stream())
                 .expectNextCount(1)
                 .then(plane::close)
@@ -248,7 +248,7 @@ class StatusTest {
     }
 
     @Test
-    void pagesThroughWhatTheGatewayDoesWithTheNodes() {
+    void paginatesNodeRoutingStates() {
         client.get()
                 .uri("/api/v1/gateway/nodes?limit=2")
                 .exchange()
@@ -268,7 +268,7 @@ class StatusTest {
     }
 
     @Test
-    void namesTheParameterThatIsWrong() {
+    void namesInvalidParameterInProblem() {
         client.get()
                 .uri("/api/v1/gateway/nodes?limit=0")
                 .exchange()
@@ -288,6 +288,6 @@ class StatusTest {
                 .jsonPath("$.errors[0].field")
                 .isEqualTo("id")
                 .jsonPath("$.errors[0].message")
-                .value(message -> assertThat((String) message).contains("lower-case letters"));
+                .value(message -> assertThat((String) message).contains("letters, digits"));
     }
 }

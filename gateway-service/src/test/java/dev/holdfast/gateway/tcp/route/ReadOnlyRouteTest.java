@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.OrderNumber;
+import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Endpoint;
@@ -31,8 +31,9 @@ class ReadOnlyRouteTest {
         return new TcpTarget(new NodeId("n" + number), new Endpoint("10.0.0." + number, 5432));
     }
 
-    private static PostgresCluster cluster() {
-        PostgresCluster cluster = new PostgresCluster("orders").readOnly(6000).primary(3, "n1");
+    private static PostgresClusterBuilder cluster() {
+        PostgresClusterBuilder cluster =
+                new PostgresClusterBuilder("orders").readOnly(6000).primary(3, "n1");
         for (int i = 1; i <= 4; i++) {
             TcpTarget target = target(i);
             cluster.node(target.node().value(), target.address(), Optional.of(new Endpoint("10.0.0." + i, 9401)));
@@ -40,17 +41,17 @@ class ReadOnlyRouteTest {
         return cluster;
     }
 
-    private static ReadOnlyRoute route(PostgresCluster cluster, Set<NodeId> withinLag) {
-        return ReadOnlyRoute.of(cluster.members(), FollowedPrimary.NONE.next(cluster.primary()), withinLag);
+    private static ReadOnlyRoute route(PostgresClusterBuilder cluster, Set<NodeId> withinLag) {
+        return ReadOnlyRoute.of(cluster.members(), TrackedPrimary.NONE.next(cluster.primary()), withinLag);
     }
 
-    private static List<String> asked(PostgresCluster cluster) {
-        return ReadOnlyRoute.toBeAsked(cluster.members(), FollowedPrimary.NONE.next(cluster.primary())).stream()
+    private static List<String> probedStandbys(PostgresClusterBuilder cluster) {
+        return ReadOnlyRoute.standbysToProbe(cluster.members(), TrackedPrimary.NONE.next(cluster.primary())).stream()
                 .map(node -> node.id().value())
                 .toList();
     }
 
-    /** The targets of so many connections that all stay open. */
+    /** Opens the given number of long-lived connections, and returns the count per target. */
     private static Map<TcpTarget, Integer> spread(ReadOnlyRoute route, int connections) {
         Map<TcpTarget, Integer> open = new HashMap<>();
         for (int i = 0; i < connections; i++) {
@@ -66,7 +67,7 @@ class ReadOnlyRouteTest {
     }
 
     @Test
-    void spreadsShortConnectionsInTurn() {
+    void rotatesShortConnectionsRoundRobin() {
         ReadOnlyRoute route = route(cluster(), ALL);
         Set<TcpTarget> chosen = new HashSet<>();
         for (int turn = 0; turn < 3; turn++) {
@@ -77,14 +78,14 @@ class ReadOnlyRouteTest {
 
     @Test
     void spreadsConnectionsByWeight() {
-        PostgresCluster cluster = cluster().remove("n4");
-        weigh(cluster, 2, 3);
+        PostgresClusterBuilder cluster = cluster().remove("n4");
+        setWeight(cluster, 2, 3);
         assertThat(spread(route(cluster, ALL), 12)).isEqualTo(Map.of(target(2), 9, target(3), 3));
-        weigh(cluster, 2, 0);
+        setWeight(cluster, 2, 0);
         assertThat(spread(route(cluster, ALL), 12)).isEqualTo(Map.of(target(3), 12));
     }
 
-    private static void weigh(PostgresCluster cluster, int number, int weight) {
+    private static void setWeight(PostgresClusterBuilder cluster, int number, int weight) {
         Node node = cluster.nodes().stream()
                 .filter(one -> one.id().equals(target(number).node()))
                 .findFirst()
@@ -100,63 +101,66 @@ class ReadOnlyRouteTest {
                         node.failover(),
                         node.labels(),
                         node.adminState(),
-                        node.synchronisedIn(),
+                        node.synchronizedIn(),
                         node.version()),
                 true);
     }
 
     @Test
-    void leadsToStandbysOfARegionThatIsOffOnlyWhileNoOtherOneCanTakeReaders() {
-        PostgresCluster cluster = cluster();
+    void usesStandbysInRegionThatIsOffOnlyAsLastResort() {
+        PostgresClusterBuilder cluster = cluster();
         cluster.put(TestClusters.in("elsewhere", cluster.nodes().get(2)), true);
-        ClusterState.Members members = cluster.members().withOff(Set.of(new RegionId("elsewhere")));
-        FollowedPrimary followed = FollowedPrimary.NONE.next(cluster.primary());
+        ClusterState.ClusterSnapshot clusterSnapshot =
+                cluster.members().withDisabledRegions(Set.of(new RegionId("elsewhere")));
+        TrackedPrimary trackedPrimary = TrackedPrimary.NONE.next(cluster.primary());
 
-        ReadOnlyRoute route = ReadOnlyRoute.of(members, followed, ALL);
+        ReadOnlyRoute route = ReadOnlyRoute.of(clusterSnapshot, trackedPrimary, ALL);
         assertThat(spread(route, 6)).isEqualTo(Map.of(target(2), 3, target(4), 3));
-        assertThat(route.keeps(target(3))).isTrue();
-        assertThat(spread(ReadOnlyRoute.of(members, followed, Set.of(new NodeId("n3"))), 6))
+        assertThat(route.allowsExisting(target(3))).isTrue();
+        assertThat(spread(ReadOnlyRoute.of(clusterSnapshot, trackedPrimary, Set.of(new NodeId("n3"))), 6))
                 .isEqualTo(Map.of(target(3), 6));
-        assertThat(ReadOnlyRoute.toBeAsked(members, followed)).hasSize(3);
+        assertThat(ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary))
+                .hasSize(3);
     }
 
     @Test
-    void leadsToNoStandbyThatLagsAndKeepsItsConnections() {
+    void skipsLaggingStandbyButKeepsItsConnections() {
         ReadOnlyRoute route = route(cluster(), Set.of(new NodeId("n3")));
         assertThat(spread(route, 5)).isEqualTo(Map.of(target(3), 5));
-        assertThat(route.keeps(target(2))).isTrue();
+        assertThat(route.allowsExisting(target(2))).isTrue();
     }
 
     @Test
-    void leadsToNoDrainingStandbyAndLetsItsConnectionsFinish() {
-        ReadOnlyRoute route = route(cluster().administer("n2", AdminState.DRAINING), ALL);
+    void skipsDrainingStandbyButKeepsItsConnections() {
+        ReadOnlyRoute route = route(cluster().withAdminState("n2", AdminState.DRAINING), ALL);
         assertThat(spread(route, 4)).doesNotContainKey(target(2)).hasSize(2);
-        assertThat(route.keeps(target(2))).isTrue();
+        assertThat(route.allowsExisting(target(2))).isTrue();
     }
 
     @Test
-    void closesConnectionsToAStandbyThatBecomesPrimaryDoubtfulOrUnhealthy() {
+    void closesConnectionsToIneligibleStandby() {
         ReadOnlyRoute promoted = route(
                 cluster()
-                        .primary(PostgresCluster.record(
-                                new OrderNumber(4, 41), "n2", FailoverPhase.PROMOTING, false, Set.of("n3"))),
+                        .primary(PostgresClusterBuilder.record(
+                                new FencingToken(4, 41), "n2", FailoverPhase.PROMOTING, false, Set.of("n3"))),
                 ALL);
-        assertThat(promoted.keeps(target(2))).isFalse();
-        assertThat(promoted.keeps(target(3))).isFalse();
-        assertThat(promoted.keeps(target(4))).isTrue();
-        assertThat(route(cluster().judge("n4", false), ALL).keeps(target(4))).isFalse();
+        assertThat(promoted.allowsExisting(target(2))).isFalse();
+        assertThat(promoted.allowsExisting(target(3))).isFalse();
+        assertThat(promoted.allowsExisting(target(4))).isTrue();
+        assertThat(route(cluster().withHealth("n4", false), ALL).allowsExisting(target(4)))
+                .isFalse();
     }
 
     @Test
-    void leadsNowhereAndClosesNothingWhileNoPrimaryIsKnown() {
+    void hasNoTargetAndKeepsConnectionsWhilePrimaryIsUnknown() {
         ReadOnlyRoute route = route(cluster().withoutPrimary(), ALL);
         assertThat(spread(route, 1)).isEmpty();
-        assertThat(route.keeps(target(2))).isTrue();
-        assertThat(asked(cluster().withoutPrimary())).isEmpty();
+        assertThat(route.allowsExisting(target(2))).isTrue();
+        assertThat(probedStandbys(cluster().withoutPrimary())).isEmpty();
     }
 
     @Test
-    void triesAnotherStandbyAfterARefusal() {
+    void triesAnotherStandbyAfterConnectionRefused() {
         ReadOnlyRoute route = route(cluster(), ALL);
         assertThat(route.choose(Set.of(target(2), target(3)), target -> 0, 0)).contains(target(4));
         assertThat(route.choose(Set.of(target(2), target(3), target(4)), target -> 0, 0))
@@ -164,12 +168,12 @@ class ReadOnlyRouteTest {
     }
 
     @Test
-    void asksTheAgentsOfStandbysThatCouldServe() {
-        PostgresCluster cluster = cluster()
-                .judge("n2", false)
-                .administer("n3", AdminState.MAINTENANCE)
+    void probesOnlyEligibleStandbys() {
+        PostgresClusterBuilder cluster = cluster()
+                .withHealth("n2", false)
+                .withAdminState("n3", AdminState.MAINTENANCE)
                 .node("n5", new Endpoint("10.0.0.5", 5432), Optional.empty());
-        assertThat(asked(cluster)).containsExactly("n4");
+        assertThat(probedStandbys(cluster)).containsExactly("n4");
     }
 
     @Property(tries = 300)
@@ -178,32 +182,32 @@ class ReadOnlyRouteTest {
             @ForAll @IntRange(max = 15) int healthy,
             @ForAll @IntRange(max = 15) int enabled,
             @ForAll @IntRange(max = 15) int within,
-            @ForAll @IntRange(max = 15) int doubtful,
+            @ForAll @IntRange(max = 15) int pendingReinit,
             @ForAll int turn) {
-        PostgresCluster cluster = cluster();
+        PostgresClusterBuilder cluster = cluster();
         Set<NodeId> withinLag = new HashSet<>();
-        Set<String> doubted = new HashSet<>();
+        Set<String> pendingReinitNodes = new HashSet<>();
         Set<TcpTarget> expected = new HashSet<>();
         for (int i = 1; i <= 4; i++) {
-            cluster.judge("n" + i, in(healthy, i))
-                    .administer("n" + i, in(enabled, i) ? AdminState.ENABLED : AdminState.DRAINING);
+            cluster.withHealth("n" + i, in(healthy, i))
+                    .withAdminState("n" + i, in(enabled, i) ? AdminState.ENABLED : AdminState.DRAINING);
             if (in(within, i)) {
                 withinLag.add(new NodeId("n" + i));
             }
-            if (in(doubtful, i)) {
-                doubted.add("n" + i);
+            if (in(pendingReinit, i)) {
+                pendingReinitNodes.add("n" + i);
             }
-            if (i != primary && in(healthy, i) && in(enabled, i) && in(within, i) && !in(doubtful, i)) {
+            if (i != primary && in(healthy, i) && in(enabled, i) && in(within, i) && !in(pendingReinit, i)) {
                 expected.add(target(i));
             }
         }
-        cluster.primary(
-                PostgresCluster.record(new OrderNumber(3, 30), "n" + primary, FailoverPhase.STEADY, true, doubted));
+        cluster.primary(PostgresClusterBuilder.record(
+                new FencingToken(3, 30), "n" + primary, FailoverPhase.STEADY, true, pendingReinitNodes));
         ReadOnlyRoute route = route(cluster, withinLag);
         Set<TcpTarget> offered = new HashSet<>();
         Optional<TcpTarget> next = route.choose(offered, target -> 0, turn);
         while (next.isPresent()) {
-            assertThat(route.admits(next.get())).isTrue();
+            assertThat(route.allowsNew(next.get())).isTrue();
             offered.add(next.get());
             next = route.choose(offered, target -> 0, turn);
         }

@@ -5,8 +5,8 @@ import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -33,60 +33,71 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the {@link ClusterState} in memory and tells listeners of every newer one, in order, on one thread.
+ * Maintains an in-memory copy of the {@link ClusterState} and notifies listeners of each new state, in order, on one
+ * thread.
  *
- * <p>While the store is away the copy stays as it was. It follows the change feed, reloads only what changed, and reads
- * the whole state anew after any loss of contact and when it has fallen behind the journal's retention.
+ * <p>While the store is unavailable, the copy is unchanged. The replica follows the change feed and reloads only what
+ * changed. It reloads the full state after any loss of connection, or if it falls behind the journal's retention.
  */
 public final class ClusterStateReplica implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterStateReplica.class);
 
-    /** The most that a lost notification can cost. */
+    /** The maximum delay that a lost notification can cause. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-    /** A follower that hangs in a dead connection may outlive {@link #close} by no more than the connection's timeout. */
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
+    /**
+     * A follower thread that is blocked on a dead connection outlives {@link #close} by at most the connection's
+     * timeout.
+     */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Past this many events, one read of everything is cheaper than following them. */
-    private static final int MAX_EVENTS_FOLLOWED = 1_000;
+    /** Above this number of events, a full reload is cheaper than incremental updates. */
+    private static final int MAX_INCREMENTAL_EVENTS = 1_000;
 
     /**
-     * For those whom a moment more costs nothing: a failover makes a dozen changes within a second, and every replica that
-     * reads each of them takes processors from the failover itself.
+     * The batch delay for consumers that tolerate latency. A failover makes about a dozen changes within a second, and
+     * replicas that read each change take CPU time away from the failover.
      */
-    public static final Duration GATHERING = Duration.ofMillis(200);
+    public static final Duration BATCH_DELAY = Duration.ofMillis(200);
 
     private final ClusterStateStore store;
     private final List<Consumer<ClusterState>> listeners = new CopyOnWriteArrayList<>();
-    private final Duration gathering;
+    private final Duration batchDelay;
     private final Thread follower;
     private volatile ClusterState state;
-    private volatile boolean inContact;
-    /** Of the follower alone: the store's contacts before the last whole read. */
-    private long contacts;
+    private volatile boolean connected;
+    /** The store's connection count before the last full reload. Accessed only by the follower thread. */
+    private long connectionCount;
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
-     * @param start what to begin with, such as a copy kept on disk; {@link ClusterState#EMPTY} to begin with nothing
-     * @param threads makes the one thread that follows the store, from {@link #start} to {@link #close}
+     * Creates a replica without a batch delay.
+     *
+     * @param initial the initial state, such as a snapshot from disk, or {@link ClusterState#EMPTY}
+     * @param threads creates the single thread that follows the store from {@link #start} to {@link #close}
      */
-    public ClusterStateReplica(ClusterStateStore store, ClusterState start, ThreadFactory threads) {
-        this(store, start, threads, Duration.ZERO);
+    public ClusterStateReplica(ClusterStateStore store, ClusterState initial, ThreadFactory threads) {
+        this(store, initial, threads, Duration.ZERO);
     }
 
-    /** @param gathering how long changes are waited for after the first, to read them all at once */
-    public ClusterStateReplica(ClusterStateStore store, ClusterState start, ThreadFactory threads, Duration gathering) {
+    /**
+     * Creates a replica that reads changes in batches.
+     *
+     * @param batchDelay how long to wait for further changes after the first one
+     */
+    public ClusterStateReplica(
+            ClusterStateStore store, ClusterState initial, ThreadFactory threads, Duration batchDelay) {
         this.store = store;
-        this.state = start;
-        this.gathering = gathering;
+        this.state = initial;
+        this.batchDelay = batchDelay;
         this.follower = threads.newThread(this::follow);
     }
 
-    /** Adds a listener. It must not block for long: the copy stands still meanwhile. */
+    /** Adds a listener. It must return quickly, because the copy is not updated while it runs. */
     public void onChange(Consumer<ClusterState> listener) {
         listeners.add(listener);
     }
@@ -95,14 +106,14 @@ public final class ClusterStateReplica implements AutoCloseable {
         follower.start();
     }
 
-    /** The newest state known; {@link ClusterState#EMPTY} or the given start until the store was first read. */
+    /** Returns the latest known state, which is the initial state until the store has been read. */
     public ClusterState state() {
         return state;
     }
 
-    /** Whether the last attempt to reach the store succeeded. False until the store was first read. */
-    public boolean inContact() {
-        return inContact;
+    /** Returns whether the last attempt to reach the store succeeded. False until the store has been read. */
+    public boolean isConnected() {
+        return connected;
     }
 
     @Override
@@ -113,63 +124,64 @@ public final class ClusterStateReplica implements AutoCloseable {
         }
         follower.interrupt();
         try {
-            follower.join(CLOSE_PATIENCE);
+            follower.join(CLOSE_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     private void follow() {
-        boolean synchronised = false;
+        boolean synced = false;
         while (isOpen()) {
             try {
-                if (!synchronised) {
-                    readWhole();
-                    synchronised = true;
+                if (!synced) {
+                    resync();
+                    synced = true;
                 } else {
                     catchUp();
                 }
-                if (!inContact) {
+                if (!connected) {
                     log.info("following the cluster-state store from revision {}", state.revision());
                 }
-                inContact = true;
+                connected = true;
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
                 if (!isOpen()) {
                     return;
                 }
-                if (inContact) {
-                    log.warn("lost the cluster-state store; keeping revision {}", state.revision(), e);
+                if (connected) {
+                    log.warn(
+                            "lost the connection to the cluster-state store; keeping revision {}", state.revision(), e);
                 }
-                inContact = false;
-                // A store restored from a backup may have gone back in time: only a whole read is certain then.
-                synchronised = false;
-                if (closedWithin(RETRY_DELAY)) {
+                connected = false;
+                // The store may have been restored from a backup, so only a full reload is safe.
+                synced = false;
+                if (awaitClose(RETRY_DELAY)) {
                     return;
                 }
             }
         }
     }
 
-    private void readWhole() {
-        // Counted first: a contact gained during the read makes it be done again.
-        contacts = store.contacts();
+    private void resync() {
+        // Read the count first, so that a reconnect during the reload triggers another reload.
+        connectionCount = store.connectionCount();
         publish(store.read(ClusterStateReplica::readAll));
     }
 
     private void catchUp() throws InterruptedException {
-        Revision newest = store.awaitChangeAfter(state.revision(), POLL_INTERVAL);
-        if (store.contacts() != contacts) {
-            // A standby that took over may lack what this copy holds, and be past its revision all the same.
-            readWhole();
+        Revision latest = store.awaitChangeAfter(state.revision(), POLL_INTERVAL);
+        if (store.connectionCount() != connectionCount) {
+            // A promoted standby may lack changes in this copy even though its revision is higher.
+            resync();
             return;
         }
-        if (newest.equals(state.revision()) || closedWithin(gathering)) {
+        if (latest.equals(state.revision()) || awaitClose(batchDelay)) {
             return;
         }
-        ClusterState held = state;
-        publish(store.read(view -> readChanges(view, held)));
+        ClusterState current = state;
+        publish(store.read(view -> readChanges(view, current)));
     }
 
     private void publish(ClusterState newer) {
@@ -181,12 +193,12 @@ public final class ClusterStateReplica implements AutoCloseable {
             try {
                 listener.accept(newer);
             } catch (RuntimeException e) {
-                log.error("a listener failed on revision {}; the others go on", newer.revision(), e);
+                log.error("a listener failed on revision {}; continuing with the other listeners", newer.revision(), e);
             }
         }
     }
 
-    private boolean closedWithin(Duration delay) {
+    private boolean awaitClose(Duration delay) {
         try {
             return closed.await(delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -198,11 +210,11 @@ public final class ClusterStateReplica implements AutoCloseable {
         return closed.getCount() > 0;
     }
 
-    private static ClusterState readChanges(StateView view, ClusterState held) {
-        Optional<List<JournalEvent>> events = view.eventsAfter(held.revision(), MAX_EVENTS_FOLLOWED);
+    private static ClusterState readChanges(StateView view, ClusterState current) {
+        Optional<List<JournalEvent>> events = view.eventsAfter(current.revision(), MAX_INCREMENTAL_EVENTS);
         if (events.isEmpty()
-                || events.get().size() == MAX_EVENTS_FOLLOWED
-                || held.revision().isAfter(view.revision())) {
+                || events.get().size() == MAX_INCREMENTAL_EVENTS
+                || current.revision().isAfter(view.revision())) {
             return readAll(view);
         }
         Set<ClusterId> changedClusters = new LinkedHashSet<>();
@@ -211,29 +223,29 @@ public final class ClusterStateReplica implements AutoCloseable {
             event.entry().cluster().ifPresent(changedClusters::add);
             regionsChanged |= event.entry().region().isPresent();
         }
-        Map<ClusterId, ClusterState.Members> clusters = new HashMap<>(held.clusters());
+        Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>(current.clusters());
         for (ClusterId id : changedClusters) {
-            ClusterState.@Nullable Members members = view.cluster(id)
+            ClusterState.@Nullable ClusterSnapshot clusterSnapshot = view.cluster(id)
                     .map(cluster -> view.clusterSnapshotWithoutControls(cluster))
                     .orElse(null);
-            if (members == null) {
+            if (clusterSnapshot == null) {
                 clusters.remove(id);
             } else {
-                clusters.put(id, members);
+                clusters.put(id, clusterSnapshot);
             }
         }
-        // Who turns a control names its region, and a cluster that is deleted takes its controls along.
-        boolean controlsChanged =
-                regionsChanged || changedClusters.stream().anyMatch(held.off().ofClusters()::containsKey);
+        // Events for routing controls name their region, and deleting a cluster also deletes its controls.
+        boolean controlsChanged = regionsChanged
+                || changedClusters.stream().anyMatch(current.off().byCluster()::containsKey);
         return new ClusterState(
                 view.revision(),
-                regionsChanged ? view.regions() : held.regions(),
+                regionsChanged ? view.regions() : current.regions(),
                 clusters,
-                view.pauseEverywhere().map(PauseEverywhere::pause),
-                controlsChanged ? RegionsOff.of(view.routingControls()) : held.off());
+                view.globalPause().map(GlobalPause::pause),
+                controlsChanged ? DisabledRegions.of(view.routingControls()) : current.off());
     }
 
-    /** Reads the whole state. */
+    /** Reads the full state. */
     public static ClusterState readAll(StateView view) {
         Map<ClusterId, List<Node>> nodes = view.nodes().stream().collect(Collectors.groupingBy(Node::cluster));
         Map<NodeId, NodeHealth> health =
@@ -244,12 +256,12 @@ public final class ClusterStateReplica implements AutoCloseable {
                 view.spares().stream().collect(Collectors.toMap(ClusterSpares::cluster, Function.identity()));
         Map<ClusterId, ClusterTraffic> traffic =
                 view.traffic().stream().collect(Collectors.toMap(ClusterTraffic::cluster, Function.identity()));
-        Map<ClusterId, ClusterState.Members> clusters = new HashMap<>();
+        Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
         for (Cluster cluster : view.clusters()) {
             List<Node> members = nodes.getOrDefault(cluster.id(), List.of());
             clusters.put(
                     cluster.id(),
-                    ClusterState.Members.of(
+                    ClusterState.ClusterSnapshot.of(
                                     cluster,
                                     members,
                                     members.stream()
@@ -264,7 +276,7 @@ public final class ClusterStateReplica implements AutoCloseable {
                 view.revision(),
                 view.regions(),
                 clusters,
-                view.pauseEverywhere().map(PauseEverywhere::pause),
-                RegionsOff.of(view.routingControls()));
+                view.globalPause().map(GlobalPause::pause),
+                DisabledRegions.of(view.routingControls()));
     }
 }

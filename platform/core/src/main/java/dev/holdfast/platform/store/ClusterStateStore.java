@@ -5,40 +5,40 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * The one place where the cluster state lives. Safe for use by many threads.
+ * The single source of truth for the cluster state. Thread-safe.
  *
- * <p>Every method throws {@link StoreUnavailableException} when the store can't be reached in time; a change then may or
- * may not have been committed, and its caller reads again before it decides anew.
- * A call from inside the function of another call is an {@link IllegalStateException}, and so is a change that would
- * leave a broken reference behind.
+ * <p>Every method throws {@link StoreUnavailableException} if the store cannot be reached in time. A change may or may
+ * not have been committed in that case, so the caller must read again before it decides. Nested calls, and changes that
+ * would violate referential integrity, throw {@link IllegalStateException}.
  */
 public interface ClusterStateStore {
 
-    /** Runs {@code query} on one consistent snapshot. The view is valid only inside. */
+    /** Runs {@code query} on a consistent snapshot. The view is valid only during the call. */
     <T> T read(Function<? super StateView, ? extends T> query);
 
     /**
-     * Runs {@code work} as one transaction and commits it. Changes are serial: each sees all that were committed before
-     * it. When {@code work} throws, nothing is changed. {@code work} does no remote call and no waiting: every other
-     * change waits for it, so one that takes seconds is given up. It has no effect besides the change: when the store
-     * asks for a retry, it runs again.
+     * Runs {@code work} in a transaction and commits it. Changes are serialized, so each sees all earlier commits. If
+     * {@code work} throws, the transaction is rolled back.
+     *
+     * <p>{@code work} must not block or make remote calls: all other changes wait for it, and it is aborted after a few
+     * seconds. It must have no side effects, because it may be retried.
      */
     <T> T change(Function<? super StateChange, ? extends T> work);
 
-    /** Runs {@code work} exactly as {@link #change} would, and commits nothing. */
-    <T> T rehearse(Function<? super StateChange, ? extends T> work);
+    /** Runs {@code work} exactly as {@link #change} does, then rolls back. */
+    <T> T dryRun(Function<? super StateChange, ? extends T> work);
 
     /**
-     * Waits until the store has a revision after {@code held}, or {@code atMost} has passed.
+     * Waits until the store has a revision after {@code known}, or until the timeout expires.
      *
-     * @return the newest revision, which may be {@code held}
+     * @return the latest revision, which may be {@code known}
      */
-    Revision awaitChangeAfter(Revision held, Duration atMost) throws InterruptedException;
+    Revision awaitChangeAfter(Revision known, Duration timeout) throws InterruptedException;
 
     /**
-     * How often {@link #awaitChangeAfter} has gained contact. When it grows, the store that answers now may be another
-     * than before, and may lack revisions that were seen: whoever keeps a copy of the state reads the whole of it anew.
-     * Asks nothing of the store.
+     * Returns how many times the change feed behind {@link #awaitChangeAfter} has connected. After an increase, the
+     * store may be a different server that lacks revisions already seen, so cached state must be fully reloaded. Does
+     * not query the store.
      */
-    long contacts();
+    long connectionCount();
 }

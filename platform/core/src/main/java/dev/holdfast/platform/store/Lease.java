@@ -3,11 +3,12 @@ package dev.holdfast.platform.store;
 import java.time.Instant;
 
 /**
- * The right to do some work alone for a while. It spreads work over replicas; safety never rests on it alone.
+ * A time-limited exclusive right to perform some work. Leases distribute work across replicas; safety never depends on
+ * them alone.
  *
- * @param name of the work
- * @param holder the replica that holds it
- * @param fencingToken grows with every new grant under this name; a renewal keeps it
- * @param expiresAt by the store's clock
+ * @param name identifies the work
+ * @param holder the replica that holds the lease
+ * @param fencingToken increases with each new grant of this name; unchanged by a renewal
+ * @param expiresAt the expiry time on the store's clock
  */
 public record Lease(String name, String holder, long fencingToken, Instant expiresAt) {}

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store;
 
-/** Another holder has been granted the lease since. */
+/** Indicates that the lease has since been granted to another holder. */
 public final class LeaseLostException extends StoreException {
 
     private static final long serialVersionUID = 1L;

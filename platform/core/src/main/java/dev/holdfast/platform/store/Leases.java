@@ -5,16 +5,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Grants leases. Expiry is judged by the store's clock alone. Throws {@link StoreUnavailableException} as the store does. */
+/**
+ * Grants leases. Expiry depends only on the store's clock. All methods throw {@link StoreUnavailableException} if the
+ * store is unavailable.
+ */
 public interface Leases {
 
-    /** Replicas may be configured to ask for leases of different lengths, up to this one. */
-    Duration LONGEST_CONFIGURED = Duration.ofMinutes(1);
+    /** The longest lease duration that a replica can be configured with. Replicas may use different durations. */
+    Duration MAX_CONFIGURED_TTL = Duration.ofMinutes(1);
 
     /**
-     * Grants the lease when it is free or has run out, renews it when {@code holder} has it already, and is empty when
-     * another has it. One that would last for longer than {@code timeToLive} and than {@link #LONGEST_CONFIGURED} was
-     * granted before the store's clock went back, and has run out.
+     * Grants the lease if it is free or expired, or renews it if {@code holder} already has it. Returns empty if
+     * another holder has it. A lease whose remaining time exceeds both {@code timeToLive} and
+     * {@link #MAX_CONFIGURED_TTL} was granted before the store's clock was set back, and counts as expired.
      */
     default Optional<Lease> acquire(String name, String holder, Duration timeToLive) {
         return acquireAll(List.of(name), holder, timeToLive).stream().findFirst();
@@ -28,7 +31,7 @@ public interface Leases {
      */
     List<Lease> acquireAll(Collection<String> names, String holder, Duration timeToLive);
 
-    /** Gives the lease back if it is still held under this token. */
+    /** Releases the lease if it is still held with this fencing token. */
     default void release(Lease lease) {
         releaseAll(List.of(lease));
     }
@@ -36,6 +39,6 @@ public interface Leases {
     /** Releases each lease as {@link #release} does, in one round trip. */
     void releaseAll(Collection<Lease> leases);
 
-    /** How many leases whose names begin so are held now, by whomever. */
+    /** Returns the number of currently held leases whose names start with {@code prefix}, across all holders. */
     int countHeld(String prefix);
 }

@@ -6,22 +6,22 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * The signs of life that nodes send by themselves. As those of observers they are no change of the state, and need no event.
- * Throws {@link StoreUnavailableException} as the store does.
+ * Stores the heartbeats that nodes send. Like observer heartbeats, they are not state changes and need no journal
+ * event. All methods throw {@link StoreUnavailableException} if the store is unavailable.
  */
 public interface NodeHeartbeats {
 
-    /** The node is alive now, by the store's clock. Of a node that the store doesn't have, nothing is kept. */
-    void beat(NodeId node);
+    /** Records a heartbeat at the store's current time. Heartbeats of unknown nodes are ignored. */
+    void recordHeartbeat(NodeId node);
 
-    /** The last heartbeat of each node that ever sent one. */
-    Map<NodeId, Beat> newest();
+    /** Returns the latest heartbeat of each node that has sent one. */
+    Map<NodeId, Heartbeat> latest();
 
     /**
      * A heartbeat.
      *
-     * @param at by the store's clock, which may be set: another one has another time, and that is all it proves
-     * @param age by the same clock, at the time of reading
+     * @param at the time on the store's clock. The clock may be adjusted, so the value only distinguishes heartbeats
+     * @param age the age at the time of the read, on the same clock
      */
-    record Beat(Instant at, Duration age) {}
+    record Heartbeat(Instant at, Duration age) {}
 }

@@ -4,13 +4,14 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import java.util.List;
 
-/** Where observers show that they live. Cheap: a heartbeat makes no revision and waits for no change. */
+/** Tracks the liveness of observers. A heartbeat is cheap: it creates no revision and does not wait for changes. */
 public interface ObserverRegistry {
 
     /**
-     * Registers the observer or renews its sign of life. Throws {@link StoreUnavailableException} as the store does.
+     * Registers the observer or renews its heartbeat.
      *
-     * @return all observers as they now stand
+     * @return the current state of all observers
+     * @throws StoreUnavailableException if the store is unavailable
      */
     List<Observer> heartbeat(ObserverId id, String location, int declaredObservers);
 }

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store;
 
-/** The stored value has another version than the one the change was based on. */
+/** Indicates that the stored version differs from the version on which the change was based. */
 public final class StaleVersionException extends StoreException {
 
     private static final long serialVersionUID = 1L;

@@ -9,7 +9,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.routing.SafetyRuleId;
@@ -26,92 +26,104 @@ import java.util.List;
 /**
  * One transaction on the cluster state.
  *
- * <p>State is versioned. {@code put} compares the version that the given value carries with the stored one
- * ({@link Revision#NONE}: nothing is stored yet), throws {@link StaleVersionException} when they differ, and returns the
- * value with the version it now has: the revision recorded last. A {@code put} or {@code delete} before any
- * {@link #record} is an {@link IllegalStateException}, so that nothing changes without a journal event.
+ * <p>State is versioned. {@code put} compares the version of the given value with the stored version
+ * ({@link Revision#NONE} if nothing is stored) and throws {@link StaleVersionException} if they differ. It returns the
+ * value with its new version, which is the last recorded revision. A {@code put} or {@code delete} before any
+ * {@link #record} throws {@link IllegalStateException}, so that every change has a journal event.
  */
 public interface StateChange extends StateView {
 
-    /** Journals a fact under the next revision, which it returns; what is put or deleted after it belongs to that revision. */
+    /** Records a journal event and returns its new revision. Subsequent puts and deletes belong to that revision. */
     Revision record(JournalEntry entry);
 
     Region put(Region region);
 
-    /** Deletes the region if it is there, with its routing controls. It must have no nodes. */
+    /** Deletes the region and its routing controls, if it exists. The region must have no nodes. */
     void delete(RegionId region);
 
     Cluster put(Cluster cluster);
 
-    /** Deletes the cluster with its nodes, their health and opinions, and what is known of its primary, spares, traffic and routing controls. */
+    /**
+     * Deletes the cluster with its nodes, their health and opinions, and its primary, spare, traffic and routing
+     * control state.
+     */
     void delete(ClusterId cluster);
 
-    /** Its cluster, region and zone must exist. */
+    /** Stores the node. Its cluster, region and zone must exist. */
     Node put(Node node);
 
-    /** Puts each as {@link #put(Node)} does, and many in little more time than one. No two have the same id. */
+    /** Stores the nodes in one batch, with the semantics of {@link #put(Node)}. Their IDs must be distinct. */
     List<Node> putNodes(Collection<Node> nodes);
 
     /** Deletes the node with its health and opinions. */
     void delete(NodeId node);
 
-    /** Deletes each as {@link #delete(NodeId)} does, and many in little more time than one. */
+    /** Deletes the nodes in one batch, with the semantics of {@link #delete(NodeId)}. */
     void deleteNodes(Collection<NodeId> nodes);
 
     NodeHealth put(NodeHealth health);
 
-    /** Its cluster must exist. */
-    ClusterPrimary put(ClusterPrimary primary);
+    /** Stores the value. Its cluster must exist. */
+    ClusterPrimary put(ClusterPrimary requirePrimary);
 
-    /** Its cluster must exist. */
+    /** Stores the value. Its cluster must exist. */
     ClusterSpares put(ClusterSpares spares);
 
-    /** Its cluster must exist. */
+    /** Stores the value. Its cluster must exist. */
     ClusterTraffic put(ClusterTraffic traffic);
 
-    PauseEverywhere put(PauseEverywhere pause);
+    GlobalPause put(GlobalPause pause);
 
-    /** Deletes the pause if there is one. */
-    void resumeEverywhere();
+    /** Deletes the global pause, if it exists. */
+    void deleteGlobalPause();
 
-    /** Its region must exist, and its cluster if it names one; it is deleted with them. The event names the region. */
+    /**
+     * Stores the control. Its region, and its cluster if it has one, must exist; deleting either deletes the control.
+     * The journal event must name the region.
+     */
     RoutingControl put(RoutingControl control);
 
     SafetyRule put(SafetyRule rule);
 
-    /** Deletes the rule if it is there. */
+    /** Deletes the rule, if it exists. */
     void delete(SafetyRuleId rule);
 
-    /** Its region must exist; it is deleted with it. */
+    /** Stores the evacuation. Its region must exist; deleting the region deletes the evacuation. */
     Evacuation put(Evacuation evacuation);
 
     @Override
     WorkloadChange workloads();
 
-    /** A cluster has at most one active operation, and each operation has an event, and so a version, of its own. */
+    /**
+     * Stores the operation. A cluster can have at most one active operation, and each operation needs its own event and
+     * revision.
+     */
     Operation put(Operation operation);
 
     /**
-     * Records an observation: it needs no journal event and has no version. Also kept in the history of observations.
-     * Its observer must be registered and its node exist.
+     * Stores an opinion and appends it to the observation history. It needs no journal event and has no version. The
+     * observer must be registered and the node must exist.
      */
     void put(NodeOpinion opinion);
 
-    /** Deletes what the observer holds of the node, if there is something. Needs no journal event. */
+    /** Deletes the observer's opinion on the node, if it exists. Needs no journal event. */
     void withdrawOpinion(ObserverId observer, NodeId node);
 
-    /** Marks whether the observer holds its opinions because it believes itself cut off. Needs no journal event. */
+    /**
+     * Sets whether the observer is withholding its opinions because it considers itself isolated. Needs no journal
+     * event.
+     */
     void markIsolated(ObserverId observer, boolean isolated);
 
-    /** Forgets an observer and its opinions. Needs no journal event. */
-    void forget(ObserverId observer);
+    /** Deletes an observer and its opinions. Needs no journal event. */
+    void deleteObserver(ObserverId observer);
 
-    /** Remembers the answer to a request for replays of it. Needs no journal event. */
-    void remember(RememberedAnswer answer);
+    /** Stores the response to a request for later replay. Needs no journal event. */
+    void putIdempotencyRecord(IdempotencyRecord idempotencyRecord);
 
-    /** Moves a consumer of the journal on, never back. Needs no journal event. */
+    /** Advances the cursor of a journal consumer; it never moves backward. Needs no journal event. */
     void advanceCursor(String consumer, Revision to);
 
-    /** Throws {@link LeaseLostException} unless {@code lease} is still the newest one granted under its name. */
+    /** Throws {@link LeaseLostException} unless {@code lease} is still the latest grant of its name. */
     void requireLease(Lease lease);
 }

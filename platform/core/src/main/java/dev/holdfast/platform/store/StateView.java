@@ -12,8 +12,8 @@ import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
-import dev.holdfast.model.routing.RegionsOff;
+import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.state.ClusterState;
@@ -29,13 +29,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** A consistent view of the cluster state. Lists are ordered by id unless they say otherwise, and complete unless they take a limit. */
+/**
+ * A consistent view of the cluster state. Lists are ordered by ID unless stated otherwise, and are complete unless the
+ * method takes a limit.
+ */
 public interface StateView {
 
-    /** The store's clock. */
+    /** Returns the time on the store's clock. */
     Instant now();
 
-    /** The newest revision of this view. */
+    /** Returns the latest revision in this view. */
     Revision revision();
 
     List<Region> regions();
@@ -52,7 +55,7 @@ public interface StateView {
 
     Optional<Node> node(NodeId id);
 
-    /** Those of these nodes that there are. */
+    /** Returns the nodes with these IDs, omitting those that do not exist. */
     List<Node> nodes(Collection<NodeId> ids);
 
     List<NodeHealth> health();
@@ -61,87 +64,90 @@ public interface StateView {
 
     Optional<NodeHealth> health(NodeId node);
 
-    /** The primaries of all active-passive clusters that have got one. */
+    /** Returns the primaries of all active-passive clusters that have one. */
     List<ClusterPrimary> primaries();
 
     Optional<ClusterPrimary> primary(ClusterId cluster);
 
-    /** What is known of the spares of all N+1 clusters that have needed one. */
+    /** Returns the spare state of all N+1 clusters that have ever needed a spare. */
     List<ClusterSpares> spares();
 
     Optional<ClusterSpares> spares(ClusterId cluster);
 
-    /** What operators have ordered for the requests to clusters, of all for which something was. */
+    /** Returns the injected faults and cache purges of all clusters that have had any. */
     List<ClusterTraffic> traffic();
 
     Optional<ClusterTraffic> traffic(ClusterId cluster);
 
-    Optional<PauseEverywhere> pauseEverywhere();
+    Optional<GlobalPause> globalPause();
 
-    /** The routing controls that were ever turned; every other one is on. */
+    /** Returns the routing controls that have ever been set. All other controls are on. */
     List<RoutingControl> routingControls();
 
-    /** Those that users have declared. */
+    /** Returns the user-declared safety rules. */
     List<SafetyRule> safetyRules();
 
-    /** Of all regions, the one that was changed last first. */
+    /** Returns the evacuations of all regions, most recently changed first. */
     List<Evacuation> evacuations();
 
-    /** Applications and where they run. */
+    /** Returns the view of applications and their placement. */
     WorkloadView workloads();
 
     List<Observer> observers();
 
-    /** The opinions of all observers, dead ones included, on one node. */
+    /** Returns the opinions of all observers on one node, including observers that are not live. */
     List<NodeOpinion> opinionsOn(NodeId node);
 
-    /** The opinions of all observers, dead ones included, on all nodes. */
+    /** Returns the opinions of all observers on all nodes, including observers that are not live. */
     List<NodeOpinion> opinions();
 
-    /** The same, on those nodes alone that some observer holds DOWN. */
-    List<NodeOpinion> opinionsOnDoubtful();
+    /** Returns all opinions on the nodes that at least one observer considers DOWN. */
+    List<NodeOpinion> opinionsOnSuspectNodes();
 
     /**
-     * The events after {@code held}, oldest first, at most {@code limit}. Empty when some of them have been pruned, or
-     * the store has never come as far as {@code held}: the caller then reads the whole state anew.
+     * Returns up to {@code limit} events after {@code known}, oldest first. Returns empty if some of them have been
+     * pruned or the store has not reached {@code known}; the caller must then reload the full state.
      */
-    Optional<List<JournalEvent>> eventsAfter(Revision held, int limit);
+    Optional<List<JournalEvent>> eventsAfter(Revision known, int limit);
 
-    /** Events older than {@code before} (all, when that is empty) that match, newest first, at most {@code limit}. */
+    /**
+     * Returns up to {@code limit} matching events, newest first. If {@code before} is present, only older events match.
+     */
     List<JournalEvent> journal(JournalFilter filter, Optional<Revision> before, int limit);
 
     Optional<Operation> operation(OperationId id);
 
-    /** The operations that have not ended, oldest first. */
+    /** Returns the unfinished operations, oldest first. */
     List<Operation> activeOperations();
 
     /**
-     * Operations that match, newest first by version, of versions older than {@code before} (all, when that is empty). A
-     * filter that is empty matches every one.
+     * Returns matching operations, highest version first. If {@code before} is present, only older versions match. An
+     * empty filter matches all operations.
      */
     List<Operation> operations(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before, int limit);
 
-    /** The answer remembered for this key, if one is. */
-    Optional<RememberedAnswer> rememberedAnswer(String service, String key);
+    /** Returns the stored response for this idempotency key, if any. */
+    Optional<IdempotencyRecord> idempotencyRecord(String service, String key);
 
-    /** The revision up to which {@code consumer} has worked through the journal; {@link Revision#NONE} at first. */
+    /** Returns the last revision that {@code consumer} has processed; initially {@link Revision#NONE}. */
     Revision cursor(String consumer);
 
     /** Returns the cluster with its nodes, health and routing controls, or empty if it does not exist. */
-    default Optional<ClusterState.Members> clusterSnapshot(ClusterId id) {
+    default Optional<ClusterState.ClusterSnapshot> clusterSnapshot(ClusterId id) {
         return cluster(id).map(this::clusterSnapshot);
     }
 
     /** Returns the cluster with its nodes, health and routing controls. */
-    default ClusterState.Members clusterSnapshot(Cluster cluster) {
+    default ClusterState.ClusterSnapshot clusterSnapshot(Cluster cluster) {
         return clusterSnapshotWithoutControls(cluster)
-                .withOff(RegionsOff.of(routingControls()).forCluster(cluster.id()));
+                .withDisabledRegions(DisabledRegions.of(routingControls()).forCluster(cluster.id()));
     }
 
     /** Returns the cluster as if every routing control were on. {@link ClusterState} applies the controls itself. */
-    default ClusterState.Members clusterSnapshotWithoutControls(Cluster cluster) {
-        return ClusterState.Members.of(cluster, nodesOf(cluster.id()), healthOf(cluster.id()), primary(cluster.id()))
+    default ClusterState.ClusterSnapshot clusterSnapshotWithoutControls(Cluster cluster) {
+        return ClusterState.ClusterSnapshot.of(
+                        cluster, nodesOf(cluster.id()), healthOf(cluster.id()), primary(cluster.id()))
                 .with(spares(cluster.id()))
                 .withTraffic(traffic(cluster.id()));
     }

@@ -2,7 +2,7 @@ package dev.holdfast.platform.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the store can answer besides success. */
+/** The base class of store failures. */
 public abstract sealed class StoreException extends RuntimeException
         permits StoreUnavailableException, StaleVersionException, LeaseLostException {
 

@@ -2,14 +2,15 @@ package dev.holdfast.platform.store;
 
 import java.time.Duration;
 
-/** Deletes what is old, in bounded batches. */
+/** Deletes expired data in bounded batches. */
 public interface StoreRetention {
 
     /**
-     * Deletes journal events, observations, remembered answers, ended operations and, as old as these, leases that have run
-     * out, by the store's clock. The newest journal event is always kept, so that readers can tell that they missed others.
+     * Deletes journal events, observations, idempotency records and finished operations that are older than the given
+     * ages, on the store's clock. Expired leases use the same age as operations. The latest journal event is always
+     * retained, so that readers can detect that they missed events.
      *
-     * @return how many rows were deleted
+     * @return the number of deleted rows
      */
-    long prune(Duration journal, Duration observations, Duration answers, Duration operations);
+    long prune(Duration journal, Duration observations, Duration idempotencyKeys, Duration operations);
 }

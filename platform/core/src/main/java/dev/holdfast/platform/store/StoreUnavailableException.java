@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store;
 
-/** The store can't be reached, or didn't answer in time. Trying again later may help. */
+/** Indicates that the store is unreachable or did not respond in time. A later retry may succeed. */
 public final class StoreUnavailableException extends StoreException {
 
     private static final long serialVersionUID = 1L;

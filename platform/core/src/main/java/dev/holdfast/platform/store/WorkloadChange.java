@@ -10,35 +10,35 @@ import dev.holdfast.model.deployment.Scale;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 
-/** The part of a {@link StateChange} that is about applications and where they run; what that promises holds here too. */
+/** The part of a {@link StateChange} that covers applications and their placement. The same rules apply. */
 public interface WorkloadChange extends WorkloadView {
 
-    /** Its region must exist. */
+    /** Stores the host. Its region must exist. */
     Host put(Host host);
 
-    /** Deletes the host if it is there. It must have no instances. */
+    /** Deletes the host, if it exists. The host must have no instances. */
     void delete(HostId host);
 
-    /** Its cluster must exist; it is deleted with it. */
+    /** Stores the application. Its cluster must exist; deleting the cluster deletes the application. */
     Application put(Application application);
 
-    /** Deletes the application with its deployments if it is there. Its instances stay until they are deleted themselves. */
+    /** Deletes the application and its deployments, if it exists. Its instances must be deleted separately. */
     void delete(ClusterId application);
 
-    /** Its application must exist. */
+    /** Stores the deployment. Its application must exist. */
     Deployment put(Deployment deployment);
 
-    /** Its application must exist; it is deleted with it. */
+    /** Stores the scale. Its application must exist; deleting the application deletes the scale. */
     Scale put(Scale scale);
 
-    /** Its host must exist, and have no other instance on that port. */
+    /** Stores the instance. Its host must exist and must have no other instance on the same port. */
     Instance put(Instance instance);
 
     PodSet put(PodSet pods);
 
-    /** Deletes it if it is there. */
+    /** Deletes the pod set, if it exists. */
     void delete(PodSet pods);
 
-    /** Deletes the instance if it is there. */
+    /** Deletes the instance, if it exists. */
     void deleteInstance(NodeId node);
 }

@@ -11,7 +11,7 @@ import dev.holdfast.model.topology.ClusterId;
 import java.util.List;
 import java.util.Optional;
 
-/** What a view of the cluster state knows of applications and where they run. Lists are ordered by id unless they say otherwise. */
+/** A view of applications and their placement. Lists are ordered by ID unless stated otherwise. */
 public interface WorkloadView {
 
     List<Host> hosts();
@@ -22,24 +22,24 @@ public interface WorkloadView {
 
     Optional<Application> application(ClusterId id);
 
-    /** The application's deployments with a number below {@code before}, newest first, at most {@code limit}. */
+    /** Returns up to {@code limit} deployments with a number below {@code before}, newest first. */
     List<Deployment> deployments(ClusterId application, long before, int limit);
 
     Optional<Deployment> deployment(ClusterId application, long number);
 
-    default Optional<Deployment> newestDeployment(ClusterId application) {
+    default Optional<Deployment> latestDeployment(ClusterId application) {
         return deployments(application, Long.MAX_VALUE, 1).stream().findFirst();
     }
 
-    /** How many instances serve where their number follows the load, by region. */
+    /** Returns the instance counts of the application's autoscaled regions, ordered by region. */
     List<Scale> scalesOf(ClusterId application);
 
-    /** Of all applications, also of those that are gone. */
+    /** Returns the instances of all applications, including deleted applications. */
     List<Instance> instances();
 
     List<Instance> instancesOf(ClusterId application);
 
-    /** What Kubernetes runs, of all applications, also of those that are gone; by application, region and release. */
+    /** Returns the pod sets of all applications, including deleted ones, ordered by application, region and release. */
     List<PodSet> podSets();
 
     default List<PodSet> podSetsOf(ClusterId application) {

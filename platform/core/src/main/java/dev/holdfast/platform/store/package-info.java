@@ -1,4 +1,4 @@
-/** The port of the cluster-state store: reads, journaled changes, the change feed, leases and retention. */
+/** The interfaces of the cluster-state store: reads, journaled changes, the change feed, leases and retention. */
 @NullMarked
 package dev.holdfast.platform.store;
 

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Import(StoreProblemAdvice.class)
 public class WriteAutoConfiguration {
     @Bean
-    Idempotency idempotency(Environment environment, JsonMapper mapper) {
-        return new Idempotency(environment.getRequiredProperty("spring.application.name"), mapper);
+    IdempotencyHandler idempotency(Environment environment, JsonMapper mapper) {
+        return new IdempotencyHandler(environment.getRequiredProperty("spring.application.name"), mapper);
     }
 }

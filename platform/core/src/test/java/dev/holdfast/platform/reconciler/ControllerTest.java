@@ -135,11 +135,11 @@ class ControllerTest {
     void storeOutageSuspendsKeysWithoutDiscardingTheirState() {
         Replica replica = new Replica("one", "a");
         step(1, replica);
-        store.goAway();
+        store.startOutage();
 
         step(30, replica);
         assertThat(replica.calls).hasSize(15);
-        store.comeBack();
+        store.endOutage();
         step(1, replica);
 
         assertThat(replica.calls).hasSize(16);

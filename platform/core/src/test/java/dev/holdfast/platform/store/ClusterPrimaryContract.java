@@ -7,25 +7,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.Handover;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.OpenLoss;
-import dev.holdfast.model.replication.OrderNumber;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.PendingDataLossCheck;
+import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.Refusal;
-import dev.holdfast.model.replication.Reign;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.ServerParameters;
-import dev.holdfast.model.replication.Servicing;
-import dev.holdfast.model.replication.SpareWork;
-import dev.holdfast.model.replication.Synchronous;
+import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises about the primaries of clusters. */
+/** The store contract for cluster primaries. */
 abstract class ClusterPrimaryContract extends WorkloadContract {
 
     private static final NodeId NODE_2 = new NodeId("node-2");
@@ -47,67 +47,68 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
     private static final ScheduledSwitchover SCHEDULED =
             new ScheduledSwitchover(SOME_TIME, NODE_1, Optional.of(NODE_2), "me", "new kernel");
 
-    private static final Servicing SERVICING = Servicing.NONE
-            .withClone(NODE_2, new Servicing.Clone(new OrderNumber(3, 14), "me", "a new disk"))
-            .withRestart(NODE_1, Servicing.Restart.ordered("one", "me", SOME_TIME))
+    private static final MaintenanceTasks MAINTENANCE_TASKS = MaintenanceTasks.NONE
+            .withClone(NODE_2, new MaintenanceTasks.Clone(new FencingToken(3, 14), "me", "a new disk"))
+            .withRestart(NODE_1, MaintenanceTasks.Restart.requested("one", "me", SOME_TIME))
             .withRestart(
                     NODE_2,
-                    Servicing.Restart.ordered("two", "me", SOME_TIME)
-                            .ended(Servicing.Restart.State.GIVEN_UP, "it took too long"))
-            .with(new Servicing.Rollout(
+                    MaintenanceTasks.Restart.requested("two", "me", SOME_TIME)
+                            .ended(MaintenanceTasks.Restart.State.ABORTED, "timed out"))
+            .with(new MaintenanceTasks.Rollout(
                     ServerParameters.digest(Map.of("work_mem", "8MB")),
                     Set.of("work_mem"),
-                    Servicing.Rollout.Stage.STOPPED,
-                    "node-2 can't be run with them"));
+                    MaintenanceTasks.Rollout.Stage.STOPPED,
+                    "node-2 rejected the parameters"));
 
     private static final HookRuns HOOKS = HookRuns.NONE
-            .running("shop-7")
+            .withActiveFailover("shop-7")
             .with(List.of(new HookRun(
                     "shop-7",
                     "ask",
                     FailoverHook.When.BEFORE,
-                    HookRun.Outcome.BEGUN,
-                    Handover.Kind.SWITCHOVER,
+                    HookRun.Outcome.STARTED,
+                    ActiveFailover.Kind.SWITCHOVER,
                     7,
                     FailoverPhase.FENCING,
                     Optional.of(NODE_1),
                     Optional.of(NODE_2),
-                    "asked for",
+                    "requested",
                     Optional.of("409 not now"))));
 
     private static ClusterPrimary primary() {
-        PrimaryRecord record = PrimaryRecord.initial(NODE_1, 3, new Synchronous(1, Set.of(NODE_2)), SOME_TIME);
+        PrimaryRecord record = PrimaryRecord.initial(NODE_1, 3, new SyncQuorum(1, Set.of(NODE_2)), SOME_TIME);
         return new ClusterPrimary(SHOP, record, Optional.empty(), Revision.NONE);
     }
 
-    private static PrimaryRecord inTrouble(PrimaryRecord record) {
-        Handover handover = new Handover(
-                Handover.Kind.SWITCHOVER,
+    private static PrimaryRecord blockedRecord(PrimaryRecord record) {
+        ActiveFailover activeFailover = new ActiveFailover(
+                ActiveFailover.Kind.SWITCHOVER,
                 NODE_1,
                 SOME_TIME,
-                "asked for",
+                "requested",
                 Optional.of(NODE_2),
                 Optional.of("no other way"),
                 Optional.empty(),
-                Optional.of(new Handover.CatchingUp(NODE_2, Optional.of(NODE_1), new Lsn(42))));
-        return record.with(record.reign()
-                        .withLease(Optional.of(new Reign.Lease(Duration.ofSeconds(10), true, Optional.of(SOME_TIME)))))
-                .with(Optional.of(handover))
-                .withOpenLosses(List.of(new OpenLoss(NODE_2, 3)))
-                .withDoubtful(Set.of(NODE_1, NODE_2))
+                Optional.of(new ActiveFailover.CatchingUp(NODE_2, Optional.of(NODE_1), new Lsn(42))));
+        return record.with(record.primaryState()
+                        .withLease(Optional.of(
+                                new PrimaryState.Lease(Duration.ofSeconds(10), true, Optional.of(SOME_TIME)))))
+                .with(Optional.of(activeFailover))
+                .withPendingDataLossChecks(List.of(new PendingDataLossCheck(NODE_2, 3)))
+                .withPendingReinit(Set.of(NODE_1, NODE_2))
                 .withFailovers(List.of(SOME_TIME, SOME_TIME.plusSeconds(1)))
-                .with(SERVICING)
-                .in(
+                .with(MAINTENANCE_TASKS)
+                .transitionTo(
                         FailoverPhase.BLOCKED,
                         SOME_TIME,
-                        Optional.of(new Refusal(Refusal.Code.NO_CANDIDATE, "there is none")));
+                        Optional.of(new Rejection(Rejection.Code.NO_CANDIDATE, "no candidate")));
     }
 
     @Test
-    void aPrimaryIsReadAsItWasPutAndChangesByCompareAndSet() {
+    void primaryRoundTripsAndUpdatesByCompareAndSet() {
         putTopology();
         ClusterPrimary stored = store.change(change -> {
-            change.record(entry(EventType.PRIMARY_APPOINTED));
+            change.record(entry(EventType.CLUSTER_BOOTSTRAPPED));
             return change.put(primary());
         });
         assertThat(stored.version()).isEqualTo(revision());
@@ -116,7 +117,7 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
 
         ClusterPrimary next = store.change(change -> {
             change.record(entry(EventType.FAILOVER_BLOCKED));
-            return change.put(stored.with(inTrouble(stored.record()))
+            return change.put(stored.with(blockedRecord(stored.record()))
                     .withPaused(Optional.of(new ClusterPrimary.Pause("me", "upgrade", SOME_TIME)))
                     .withScheduled(Optional.of(SCHEDULED))
                     .withHooks(HOOKS));
@@ -124,7 +125,7 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
 
         assertThat(store.<Optional<ClusterPrimary>>read(view -> view.primary(SHOP)))
                 .contains(next);
-        assertThat(next.record()).isEqualTo(inTrouble(stored.record()));
+        assertThat(next.record()).isEqualTo(blockedRecord(stored.record()));
         assertThat(next.scheduled()).contains(SCHEDULED);
         assertThat(next.hooks()).isEqualTo(HOOKS);
         assertThatThrownBy(() -> change(change -> {
@@ -135,7 +136,7 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
     }
 
     @Test
-    void whatIsOrderedForTrafficIsReadAsItWasPutAndGoesWithItsCluster() {
+    void trafficStateRoundTripsAndIsDeletedWithCluster() {
         putTopology();
         Fault fault = new Fault(
                 Optional.of(Duration.ofMillis(200)),
@@ -167,7 +168,7 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
     }
 
     @Test
-    void sparesAreReadAsTheyWerePutAndChangeByCompareAndSetAndGoWithTheirCluster() {
+    void sparesRoundTripAreVersionedAndAreDeletedWithCluster() {
         putTopology();
         ClusterSpares stored = store.change(change -> {
             change.record(entry(EventType.SPARE_ACTIVATED));
@@ -177,16 +178,16 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
                     List.of(new ClusterSpares.Activation(NODE_2, SOME_TIME, Optional.of(NODE_1))),
                     2,
                     Optional.of(new ClusterPrimary.Pause("me", "network work", SOME_TIME)),
-                    new SpareWork(
-                            List.of(new SpareWork.Takeover(
+                    new PendingSpareWork(
+                            List.of(new PendingSpareWork.Takeover(
                                     1,
                                     NODE_2,
                                     Optional.of(NODE_1),
-                                    "it is lost",
-                                    SpareWork.Step.FENCING,
+                                    "node failed",
+                                    PendingSpareWork.Step.FENCING,
                                     SOME_TIME,
                                     Optional.of("503"))),
-                            List.of(new SpareWork.Rejoin(NODE_1, 1, SOME_TIME)),
+                            List.of(new PendingSpareWork.Rejoin(NODE_1, 1, SOME_TIME)),
                             HOOKS.runs()),
                     Revision.NONE));
         });
@@ -214,17 +215,17 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
     }
 
     @Test
-    void aPrimaryNeedsAnEventAndItsClusterAndGoesWithIt() {
+    void primaryRequiresEventAndClusterAndIsDeletedWithCluster() {
         putTopology();
         assertThatThrownBy(() -> change(change -> change.put(primary()))).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> change(change -> {
-                    change.record(entry(EventType.PRIMARY_APPOINTED));
+                    change.record(entry(EventType.CLUSTER_BOOTSTRAPPED));
                     change.put(new ClusterPrimary(
                             new ClusterId("nowhere"), primary().record(), Optional.empty(), Revision.NONE));
                 }))
                 .isInstanceOf(IllegalStateException.class);
         change(change -> {
-            change.record(entry(EventType.PRIMARY_APPOINTED));
+            change.record(entry(EventType.CLUSTER_BOOTSTRAPPED));
             change.put(primary());
         });
 
@@ -238,56 +239,56 @@ abstract class ClusterPrimaryContract extends WorkloadContract {
     }
 
     @Test
-    void thePauseEverywhereIsOneAndStaysUntilItIsResumed() {
+    void globalPauseIsSingletonAndPersistsUntilDeleted() {
         ClusterPrimary.Pause upgrade = new ClusterPrimary.Pause("me", "upgrade", SOME_TIME);
-        assertThat(pauseEverywhere()).isEmpty();
-        assertThatThrownBy(() -> change(change -> change.put(new PauseEverywhere(upgrade, Revision.NONE))))
+        assertThat(globalPause()).isEmpty();
+        assertThatThrownBy(() -> change(change -> change.put(new GlobalPause(upgrade, Revision.NONE))))
                 .isInstanceOf(IllegalStateException.class);
 
-        PauseEverywhere stored = store.change(change -> {
+        GlobalPause stored = store.change(change -> {
             change.record(entry(EventType.FAILOVER_PAUSED));
-            return change.put(new PauseEverywhere(upgrade, Revision.NONE));
+            return change.put(new GlobalPause(upgrade, Revision.NONE));
         });
 
-        assertThat(stored).isEqualTo(new PauseEverywhere(upgrade, revision()));
-        assertThat(pauseEverywhere()).contains(stored);
+        assertThat(stored).isEqualTo(new GlobalPause(upgrade, revision()));
+        assertThat(globalPause()).contains(stored);
         assertThatThrownBy(() -> change(change -> {
                     change.record(entry(EventType.FAILOVER_PAUSED));
-                    change.put(new PauseEverywhere(upgrade, Revision.NONE));
+                    change.put(new GlobalPause(upgrade, Revision.NONE));
                 }))
                 .isInstanceOf(StaleVersionException.class);
-        PauseEverywhere replaced = store.change(change -> {
+        GlobalPause replaced = store.change(change -> {
             change.record(entry(EventType.FAILOVER_PAUSED));
-            return change.put(
-                    new PauseEverywhere(new ClusterPrimary.Pause("you", "storm", SOME_TIME), stored.version()));
+            return change.put(new GlobalPause(new ClusterPrimary.Pause("you", "storm", SOME_TIME), stored.version()));
         });
-        assertThat(pauseEverywhere()).contains(replaced);
+        assertThat(globalPause()).contains(replaced);
 
-        assertThatThrownBy(() -> change(change -> change.resumeEverywhere())).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> change(change -> change.deleteGlobalPause()))
+                .isInstanceOf(IllegalStateException.class);
         change(change -> {
             change.record(entry(EventType.FAILOVER_RESUMED));
-            change.resumeEverywhere();
-            assertThat(change.pauseEverywhere()).isEmpty();
+            change.deleteGlobalPause();
+            assertThat(change.globalPause()).isEmpty();
         });
-        assertThat(pauseEverywhere()).isEmpty();
+        assertThat(globalPause()).isEmpty();
     }
 
-    private Optional<PauseEverywhere> pauseEverywhere() {
-        return store.read(view -> view.pauseEverywhere());
+    private Optional<GlobalPause> globalPause() {
+        return store.read(view -> view.globalPause());
     }
 
     @Test
-    void theWholeStateHasThePrimaryWithItsCluster() {
+    void fullStateIncludesPrimaryInClusterSnapshot() {
         putTopology();
         ClusterPrimary stored = store.change(change -> {
-            change.record(entry(EventType.PRIMARY_APPOINTED));
+            change.record(entry(EventType.CLUSTER_BOOTSTRAPPED));
             return change.put(primary());
         });
 
         ClusterState state = store.read(ClusterStateReplica::readAll);
 
         assertThat(state.clusters().values())
-                .extracting(ClusterState.Members::primary)
+                .extracting(ClusterState.ClusterSnapshot::primary)
                 .containsExactly(Optional.of(stored));
         assertThat(stored.roleOf(NODE_1)).isEqualTo(NodeRole.PRIMARY);
         assertThat(stored.roleOf(NODE_2)).isEqualTo(NodeRole.STANDBY);

@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store;
 
-import java.lang.reflect.InvocationHandler;
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.healthy;
@@ -13,12 +12,13 @@ import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -42,10 +42,10 @@ class ClusterStateReplicaTest {
     private static final ClusterId CART = new ClusterId("cart");
 
     private volatile Instant now = StoreFixtures.SOME_TIME;
-    private final InMemoryClusterStateStore twin = new InMemoryClusterStateStore(() -> now);
-    private final WatchedStore watched = new WatchedStore(twin);
+    private final InMemoryClusterStateStore memoryStore = new InMemoryClusterStateStore(() -> now);
+    private final RecordingStore recording = new RecordingStore(memoryStore);
     private final ClusterStateReplica replica = new ClusterStateReplica(
-            watched, ClusterState.EMPTY, Thread.ofVirtual().factory());
+            recording, ClusterState.EMPTY, Thread.ofVirtual().factory());
 
     @AfterEach
     void close() {
@@ -53,33 +53,33 @@ class ClusterStateReplicaTest {
     }
 
     @Test
-    void beginsWithTheGivenStateAndReadsAllOfTheStore() {
+    void startsWithInitialStateThenLoadsFullState() {
         declare("shop", "node-1");
-        ClusterState kept = new ClusterState(new Revision(99), List.of(), java.util.Map.of());
+        ClusterState saved = new ClusterState(new Revision(99), List.of(), java.util.Map.of());
         try (ClusterStateReplica restarted =
-                new ClusterStateReplica(twin, kept, Thread.ofVirtual().factory())) {
-            assertThat(restarted.state()).isSameAs(kept);
-            assertThat(restarted.inContact()).isFalse();
+                new ClusterStateReplica(memoryStore, saved, Thread.ofVirtual().factory())) {
+            assertThat(restarted.state()).isSameAs(saved);
+            assertThat(restarted.isConnected()).isFalse();
 
             restarted.start();
 
-            await().until(() -> restarted.state().equals(twin.read(ClusterStateReplica::readAll)));
-            await().until(restarted::inContact);
+            await().until(() -> restarted.state().equals(memoryStore.read(ClusterStateReplica::readAll)));
+            await().until(restarted::isConnected);
         }
     }
 
     @Test
-    void readsChangesThatComeTogetherAtOnce() {
+    void batchesRapidChanges() {
         List<ClusterState> published = new CopyOnWriteArrayList<>();
-        try (ClusterStateReplica patient = new ClusterStateReplica(
-                twin, ClusterState.EMPTY, Thread.ofVirtual().factory(), Duration.ofMillis(500))) {
-            patient.onChange(published::add);
-            patient.start();
-            await().until(patient::inContact);
+        try (ClusterStateReplica batching = new ClusterStateReplica(
+                memoryStore, ClusterState.EMPTY, Thread.ofVirtual().factory(), Duration.ofMillis(500))) {
+            batching.onChange(published::add);
+            batching.start();
+            await().until(batching::isConnected);
             for (int number = 1; number <= 20; number++) {
                 declare("cluster-" + number, "node-" + number);
             }
-            await().until(() -> patient.state().equals(twin.read(ClusterStateReplica::readAll)));
+            await().until(() -> batching.state().equals(memoryStore.read(ClusterStateReplica::readAll)));
         }
         assertThat(published).hasSizeLessThan(20);
     }
@@ -88,62 +88,62 @@ class ClusterStateReplicaTest {
     void followsEveryKindOfChange() {
         replica.start();
         declare("shop", "node-1", "node-2");
-        awaitSame();
+        awaitInSync();
 
         change(change -> {
             change.record(entry(EventType.NODE_BECAME_HEALTHY).about(SHOP, new NodeId("node-1")));
             change.put(healthy("node-1"));
         });
-        awaitSame();
+        awaitInSync();
         assertThat(replica.state().clusters().get(SHOP))
-                .satisfies(members ->
-                        assertThat(members.healthOf(new NodeId("node-1"))).isPresent());
+                .satisfies(clusterSnapshot -> assertThat(clusterSnapshot.healthOf(new NodeId("node-1")))
+                        .isPresent());
 
         change(change -> {
             change.record(entry(EventType.NODE_DELETED).about(SHOP, new NodeId("node-2")));
             change.delete(new NodeId("node-2"));
         });
-        awaitSame();
+        awaitInSync();
         change(change -> {
             change.record(entry(EventType.CLUSTER_DELETED).about(SHOP));
             change.delete(SHOP);
         });
-        awaitSame();
+        awaitInSync();
         assertThat(replica.state().clusters()).isEmpty();
         change(change -> {
             change.record(entry(EventType.REGION_DELETED).about(new RegionId("north")));
             change.delete(new RegionId("north"));
         });
-        awaitSame();
+        awaitInSync();
         assertThat(replica.state().regions()).isEmpty();
 
         ClusterPrimary.Pause pause = new ClusterPrimary.Pause("ann", "network work", now);
         change(change -> {
             change.record(entry(EventType.FAILOVER_PAUSED));
-            change.put(new PauseEverywhere(pause, Revision.NONE));
+            change.put(new GlobalPause(pause, Revision.NONE));
         });
-        awaitSame();
-        assertThat(replica.state().pausedEverywhere()).contains(pause);
+        awaitInSync();
+        assertThat(replica.state().globalPause()).contains(pause);
         change(change -> {
             change.record(entry(EventType.FAILOVER_RESUMED));
-            change.resumeEverywhere();
+            change.deleteGlobalPause();
         });
-        awaitSame();
-        assertThat(replica.state().pausedEverywhere()).isEmpty();
+        awaitInSync();
+        assertThat(replica.state().globalPause()).isEmpty();
     }
 
     @Test
-    void followsRoutingControlsAlsoWhereAClusterIsDeletedAndDeclaredAnew() {
+    void followsRoutingControlsWhenClusterIsRecreated() {
         declare("shop", "node-1");
         replica.start();
-        awaitSame();
+        awaitInSync();
         RegionId north = new RegionId("north");
         change(change -> {
             change.record(entry(EventType.ROUTING_CONTROL_CHANGED).about(north).about(SHOP));
-            change.put(StoreFixtures.off("north/shop"));
+            change.put(StoreFixtures.disabledControl("north/shop"));
         });
-        awaitSame();
-        assertThat(offForShop()).containsExactly(north);
+        awaitInSync();
+        assertThat(disabledRegionsOfShop()).containsExactly(north);
 
         change(change -> {
             change.record(entry(EventType.CLUSTER_DELETED).about(SHOP));
@@ -151,16 +151,16 @@ class ClusterStateReplicaTest {
             change.record(entry(EventType.CLUSTER_DECLARED).about(SHOP));
             change.put(cluster("shop"));
         });
-        awaitSame();
-        assertThat(offForShop()).isEmpty();
+        awaitInSync();
+        assertThat(disabledRegionsOfShop()).isEmpty();
 
         change(change -> {
             change.record(entry(EventType.ROUTING_CONTROL_CHANGED).about(north));
-            change.put(StoreFixtures.off("north"));
+            change.put(StoreFixtures.disabledControl("north"));
         });
-        awaitSame();
+        awaitInSync();
         assertThat(replica.state().off().regions()).containsExactly(north);
-        assertThat(offForShop()).containsExactly(north);
+        assertThat(disabledRegionsOfShop()).containsExactly(north);
     }
 
     @Test
@@ -168,85 +168,88 @@ class ClusterStateReplicaTest {
         declare("shop", "node-1");
         declare("cart", "node-2");
         replica.start();
-        awaitSame();
-        watched.asked.clear();
+        awaitInSync();
+        recording.calls.clear();
 
         change(change -> {
             change.record(entry(EventType.NODE_BECAME_HEALTHY).about(CART, new NodeId("node-2")));
             change.put(healthy("node-2"));
         });
 
-        awaitSame();
-        assertThat(watched.asked)
+        awaitInSync();
+        assertThat(recording.calls)
                 .contains("cluster(cart)", "nodesOf(cart)", "healthOf(cart)")
-                .noneMatch(asked -> asked.contains("shop") || asked.endsWith("s()") || asked.equals("health()"));
+                .noneMatch(calls -> calls.contains("shop") || calls.endsWith("s()") || calls.equals("health()"));
     }
 
     @Test
-    void tellsListenersOfEveryNewerStateInOrderAndOutlivesOneThatFails() {
-        List<Revision> told = new CopyOnWriteArrayList<>();
+    void notifiesListenersInOrderDespiteFailingListener() {
+        List<Revision> notified = new CopyOnWriteArrayList<>();
         replica.onChange(state -> {
-            throw new IllegalStateException("on purpose");
+            throw new IllegalStateException("injected failure");
         });
-        replica.onChange(state -> told.add(state.revision()));
+        replica.onChange(state -> notified.add(state.revision()));
         replica.start();
 
         for (int i = 0; i < 20; i++) {
             declare("cluster-" + i, "node-" + i);
         }
 
-        awaitSame();
-        assertThat(told).isSorted().doesNotHaveDuplicates().endsWith(twin.<Revision>read(view -> view.revision()));
+        awaitInSync();
+        assertThat(notified)
+                .isSorted()
+                .doesNotHaveDuplicates()
+                .endsWith(memoryStore.<Revision>read(view -> view.revision()));
     }
 
     @Test
-    void keepsItsStateWhileTheStoreIsAwayAndCatchesUpAfterwards() {
+    void keepsStateDuringStoreOutageThenCatchesUp() {
         declare("shop", "node-1");
         replica.start();
-        awaitSame();
-        ClusterState held = replica.state();
+        awaitInSync();
+        ClusterState previous = replica.state();
 
-        twin.goAway();
-        await().until(() -> !replica.inContact());
-        assertThat(replica.state()).isSameAs(held);
+        memoryStore.startOutage();
+        await().until(() -> !replica.isConnected());
+        assertThat(replica.state()).isSameAs(previous);
 
-        twin.comeBack();
+        memoryStore.endOutage();
         declare("cart", "node-2");
-        await().until(replica::inContact);
-        awaitSame();
+        await().until(replica::isConnected);
+        awaitInSync();
     }
 
     @Test
-    void readsAllWhenItHasFallenBehindTheRetentionOfTheJournal() {
+    void reloadsFullStateAfterFallingBehindJournalRetention() {
         declare("shop", "node-1");
         replica.start();
-        awaitSame();
-        watched.hold(() -> {
+        awaitInSync();
+        recording.runWithReadsBlocked(() -> {
             declare("cart", "node-2");
             now = now.plus(Duration.ofHours(2));
             declare("till", "node-3");
-            twin.prune(Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
-            watched.asked.clear();
+            memoryStore.prune(Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
+            recording.calls.clear();
         });
 
-        awaitSame();
+        awaitInSync();
 
         assertThat(replica.state().clusters()).hasSize(3);
-        assertThat(watched.asked).contains("clusters()", "nodes()", "health()");
+        assertThat(recording.calls).contains("clusters()", "nodes()", "health()");
     }
 
     @Test
-    void readsAllWhenAStandbyThatLostWhatItHoldsTookOverWithinOneWait() {
+    void reloadsFullStateAfterLossyStoreFailoverWithinOnePoll() {
         declare("shop", "node-1");
         declare("cart", "node-2");
         replica.start();
-        awaitSame();
+        awaitInSync();
         InMemoryClusterStateStore standby = new InMemoryClusterStateStore(() -> now);
         declareIn(standby, "shop", "node-1");
         declareIn(standby, "till", "node-3");
-        declareIn(standby, "desk", "node-4");
+        declareIn(standby, "blog", "node-4");
 
-        watched.moveTo(standby);
+        recording.switchTo(standby);
 
         ClusterState stored = standby.read(ClusterStateReplica::readAll);
         assertThat(stored.revision()).isGreaterThan(replica.state().revision());
@@ -254,27 +257,27 @@ class ClusterStateReplicaTest {
     }
 
     @Test
-    void closesWhileTheStoreIsAway() {
+    void closesDuringStoreOutage() {
         replica.start();
-        twin.goAway();
+        memoryStore.startOutage();
 
         replica.close();
 
         assertThat(replica.state()).isEqualTo(ClusterState.EMPTY);
     }
 
-    private Set<RegionId> offForShop() {
-        return Objects.requireNonNull(replica.state().clusters().get(SHOP), "declared before")
+    private Set<RegionId> disabledRegionsOfShop() {
+        return Objects.requireNonNull(replica.state().clusters().get(SHOP), "cluster shop must be declared")
                 .off();
     }
 
-    private void awaitSame() {
-        ClusterState stored = twin.read(ClusterStateReplica::readAll);
+    private void awaitInSync() {
+        ClusterState stored = memoryStore.read(ClusterStateReplica::readAll);
         await().untilAsserted(() -> assertThat(replica.state()).isEqualTo(stored));
     }
 
     private void declare(String cluster, String... nodes) {
-        declareIn(twin, cluster, nodes);
+        declareIn(memoryStore, cluster, nodes);
     }
 
     private static void declareIn(ClusterStateStore store, String cluster, String... nodes) {
@@ -293,46 +296,46 @@ class ClusterStateReplicaTest {
     }
 
     private void change(Consumer<StateChange> work) {
-        twin.change(change -> {
+        memoryStore.change(change -> {
             work.accept(change);
             return true;
         });
     }
 
-    /** Notes what its views are asked, and can keep readers out for a while. */
-    private static final class WatchedStore implements ClusterStateStore {
+    /** Records the calls to its views, and can block readers temporarily. */
+    private static final class RecordingStore implements ClusterStateStore {
 
         private volatile ClusterStateStore store;
-        private volatile long moves;
-        private final ConcurrentLinkedQueue<String> asked = new ConcurrentLinkedQueue<>();
+        private volatile long switchCount;
+        private final ConcurrentLinkedQueue<String> calls = new ConcurrentLinkedQueue<>();
 
-        WatchedStore(ClusterStateStore store) {
+        RecordingStore(ClusterStateStore store) {
             this.store = store;
         }
 
-        /** From now on {@code other} answers, without any call failing. */
-        synchronized void moveTo(ClusterStateStore other) {
+        /** Switches to {@code other} without failing any call. */
+        synchronized void switchTo(ClusterStateStore other) {
             store = other;
-            moves++;
+            switchCount++;
         }
 
-        synchronized void hold(Runnable meanwhile) {
-            meanwhile.run();
+        synchronized void runWithReadsBlocked(Runnable action) {
+            action.run();
         }
 
         @Override
         public synchronized <T> T read(Function<? super StateView, ? extends T> query) {
-            return store.read(view -> query.apply(watched(view)));
+            return store.read(view -> query.apply(recordingView(view)));
         }
 
-        private StateView watched(StateView view) {
+        private StateView recordingView(StateView view) {
             return (StateView) Proxy.newProxyInstance(
                     StateView.class.getClassLoader(), new Class<?>[] {StateView.class}, (proxy, method, arguments) -> {
                         if (method.isDefault()) {
                             return InvocationHandler.invokeDefault(proxy, method, arguments);
                         }
                         Object[] given = arguments == null ? new Object[0] : arguments;
-                        asked.add(method.getName() + "(" + (given.length == 1 ? given[0] : "") + ")");
+                        calls.add(method.getName() + "(" + (given.length == 1 ? given[0] : "") + ")");
                         try {
                             return method.invoke(view, given);
                         } catch (InvocationTargetException e) {
@@ -347,18 +350,18 @@ class ClusterStateReplicaTest {
         }
 
         @Override
-        public <T> T rehearse(Function<? super StateChange, ? extends T> work) {
-            return store.rehearse(work);
+        public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
+            return store.dryRun(work);
         }
 
         @Override
-        public Revision awaitChangeAfter(Revision held, Duration atMost) throws InterruptedException {
-            return store.awaitChangeAfter(held, atMost);
+        public Revision awaitChangeAfter(Revision previous, Duration atMost) throws InterruptedException {
+            return store.awaitChangeAfter(previous, atMost);
         }
 
         @Override
-        public long contacts() {
-            return store.contacts() + moves;
+        public long connectionCount() {
+            return store.connectionCount() + switchCount;
         }
     }
 }

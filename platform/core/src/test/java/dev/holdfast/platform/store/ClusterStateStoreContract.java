@@ -44,7 +44,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What every cluster-state store promises. */
+/** The contract that every cluster-state store must satisfy. */
 abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
 
     @Test
@@ -79,16 +79,16 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void aFailedChangeChangesNothingAndLeavesNoGap() {
+    void failedChangeRollsBackWithoutRevisionGap() {
         Revision start = revision();
 
         assertThatThrownBy(() -> change(change -> {
                     change.record(entry(EventType.REGION_DECLARED));
                     change.put(region("north", "a"));
-                    throw new IllegalArgumentException("on purpose");
+                    throw new IllegalArgumentException("injected failure");
                 }))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("on purpose");
+                .hasMessage("injected failure");
 
         assertThat(list(view -> view.regions())).isEmpty();
         assertThat(revision()).isEqualTo(start);
@@ -102,12 +102,12 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<List<JournalEvent>> followed = threads.submit(() -> {
                 List<JournalEvent> seen = new ArrayList<>();
-                Revision held = start;
-                while (held.value() < start.value() + changes) {
-                    Revision newest = store.awaitChangeAfter(held, Duration.ofSeconds(30));
-                    assertThat(newest).isGreaterThan(held);
-                    seen.addAll(eventsAfter(held));
-                    held = seen.getLast().revision();
+                Revision known = start;
+                while (known.value() < start.value() + changes) {
+                    Revision newest = store.awaitChangeAfter(known, Duration.ofSeconds(30));
+                    assertThat(newest).isGreaterThan(known);
+                    seen.addAll(eventsAfter(known));
+                    known = seen.getLast().revision();
                 }
                 return seen;
             });
@@ -123,13 +123,13 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void awaitingEndsInTimeWhenNothingChanges() throws Exception {
-        Revision held = record(EventType.CLUSTER_DECLARED);
-        // The first call also waits for the contact, which a feed makes when it is first asked.
-        assertThat(store.awaitChangeAfter(new Revision(held.value() - 1), Duration.ofSeconds(30)))
-                .isEqualTo(held);
+    void awaitChangeTimesOutWithoutChanges() throws Exception {
+        Revision known = record(EventType.CLUSTER_DECLARED);
+        // The first call also waits for the feed, which connects on first use.
+        assertThat(store.awaitChangeAfter(new Revision(known.value() - 1), Duration.ofSeconds(30)))
+                .isEqualTo(known);
 
-        assertThat(store.awaitChangeAfter(held, Duration.ofMillis(20))).isEqualTo(held);
+        assertThat(store.awaitChangeAfter(known, Duration.ofMillis(20))).isEqualTo(known);
     }
 
     @Test
@@ -153,7 +153,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void aPutOfAnotherVersionThanTheStoredOneIsStale() {
+    void rejectsPutWithMismatchedVersion() {
         Region stored = putRegion("north", "a");
 
         for (Revision wrong : List.of(
@@ -176,7 +176,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void aStalePutThatIsCaughtLeavesTheRestOfTheChange() {
+    void caughtStalePutDoesNotAbortTransaction() {
         Region stored = putRegion("north", "a");
 
         change(change -> {
@@ -194,7 +194,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     @Test
     void nothingIsPutOrDeletedBeforeAnEventIsRecorded() {
         putTopology();
-        List<Consumer<StateChange>> unexplained = List.of(
+        List<Consumer<StateChange>> writesWithoutEvent = List.of(
                 change -> change.put(region("south", "a")),
                 change -> change.put(cluster("cart")),
                 change -> change.put(node("node-9", "shop", "north", "a")),
@@ -206,14 +206,14 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
                 change -> change.deleteNodes(List.of(NODE_1)),
                 change -> change.delete(NODE_1));
 
-        assertThat(unexplained)
+        assertThat(writesWithoutEvent)
                 .allSatisfy(work -> assertThatThrownBy(() -> change(work))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessageContaining("record"));
     }
 
     @Test
-    void theJournalIsInTheTransactionOfTheChange() {
+    void journalEventIsWrittenInSameTransaction() {
         Revision start = revision();
 
         JournalEvent event = store.change(change -> {
@@ -245,7 +245,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void aChangeSeesItsOwnWritesAndKeepsThemToItself() {
+    void transactionSeesItsOwnWrites() {
         change(change -> {
             Revision recorded = change.record(entry(EventType.REGION_DECLARED));
             Region region = change.put(region("north", "a", "b"));
@@ -263,7 +263,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void whatIsPutIsReadAgain() {
+    void storedValuesRoundTrip() {
         putTopology();
         Instant since = SOME_TIME.plusNanos(1_999);
         NodeHealth unknown = store.change(change -> {
@@ -289,13 +289,13 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
         Node node = find(view -> view.node(NODE_1)).orElseThrow();
         Node drained = store.change(change -> {
             change.record(entry(EventType.NODE_ADMIN_STATE_CHANGED));
-            return change.put(node.withAdminState(AdminState.DRAINING).withSynchronisedIn(Optional.of(7L)));
+            return change.put(node.withAdminState(AdminState.DRAINING).withSynchronizedIn(Optional.of(7L)));
         });
         assertThat(find(view -> view.node(NODE_1))).contains(drained);
         assertThat(drained.withVersion(Revision.NONE))
                 .isEqualTo(node("node-1", "shop", "north", "a")
                         .withAdminState(AdminState.DRAINING)
-                        .withSynchronisedIn(Optional.of(7L)));
+                        .withSynchronizedIn(Optional.of(7L)));
         assertThat(list(view -> view.nodesOf(new ClusterId("cart")))).isEmpty();
         assertThat(find(view -> view.cluster(new ClusterId("cart")))).isEmpty();
     }
@@ -322,18 +322,18 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void manyNodesArePutAndDeletedAtOnce() {
+    void putsAndDeletesNodesInBatches() {
         putTopology();
         Node first = this.<Node>find(view -> view.node(NODE_1)).orElseThrow();
         Node third = node("node-3", "shop", "north", "b");
 
         List<Node> put = store.change(change -> {
             change.record(entry(EventType.CLUSTER_DECLARED));
-            return change.putNodes(List.of(third, first.withSynchronisedIn(Optional.of(2L))));
+            return change.putNodes(List.of(third, first.withSynchronizedIn(Optional.of(2L))));
         });
 
         assertThat(put).extracting(Node::version).containsOnly(revision());
-        assertThat(put.getLast().synchronisedIn()).contains(2L);
+        assertThat(put.getLast().synchronizedIn()).contains(2L);
         assertThat(list(view -> view.nodes(List.of(third.id(), NODE_1, new NodeId("no-such-node")))))
                 .containsExactly(put.getLast(), put.getFirst());
         assertThat(list(view -> view.nodes(List.of()))).isEmpty();
@@ -348,7 +348,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void oneStaleNodeOfManyMakesTheWholePutStale() {
+    void oneStaleNodeFailsWholeBatch() {
         putTopology();
         List<Node> nodes = list(view -> view.nodes());
         List<Node> stale = List.of(nodes.getFirst(), nodes.getLast().withVersion(Revision.NONE));
@@ -363,18 +363,18 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void aBrokenReferenceIsRefused() {
+    void rejectsDanglingReferences() {
         putTopology();
-        observers.heartbeat(new ObserverId("eye-1"), "here", 3);
+        observers.heartbeat(new ObserverId("observer-1"), "here", 3);
         Region north = find(view -> view.region(new RegionId("north"))).orElseThrow();
         List<Consumer<StateChange>> broken = List.of(
                 change -> change.put(node("node-9", "cart", "north", "a")),
                 change -> change.put(node("node-9", "shop", "south", "a")),
                 change -> change.put(node("node-9", "shop", "north", "z")),
                 change -> change.put(healthy("node-9")),
-                change -> change.put(opinion("eye-1", "node-9", Opinion.UP)),
-                change -> change.put(opinion("eye-9", "node-1", Opinion.UP)),
-                change -> change.markIsolated(new ObserverId("eye-9"), true),
+                change -> change.put(opinion("observer-1", "node-9", Opinion.UP)),
+                change -> change.put(opinion("observer-9", "node-1", Opinion.UP)),
+                change -> change.markIsolated(new ObserverId("observer-9"), true),
                 change -> change.delete(new RegionId("north")),
                 change -> change.put(new Region(
                         north.id(), north.displayName(), List.of(new ZoneId("b")), north.labels(), north.version())));
@@ -390,7 +390,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void aCallFromInsideAnotherIsRefused() {
+    void rejectsNestedCalls() {
         assertThatThrownBy(() -> change(change -> record(EventType.REGION_DECLARED)))
                 .isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> change(change -> revision())).isInstanceOf(IllegalStateException.class);
@@ -403,11 +403,11 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     @Test
     void deletingAClusterDeletesItsNodesTheirHealthAndOpinions() {
         putTopology();
-        observers.heartbeat(new ObserverId("eye-1"), "here", 3);
+        observers.heartbeat(new ObserverId("observer-1"), "here", 3);
         change(change -> {
             change.record(entry(EventType.NODE_BECAME_HEALTHY));
             change.put(healthy("node-1"));
-            change.put(opinion("eye-1", "node-1", Opinion.UP));
+            change.put(opinion("observer-1", "node-1", Opinion.UP));
         });
 
         change(change -> {
@@ -431,7 +431,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void eventsAfterARevisionComeOldestFirstAndLimited() {
+    void returnsEventsAfterRevisionInOrderUpToLimit() {
         Revision start = revision();
         for (int i = 0; i < 5; i++) {
             record(EventType.CLUSTER_DECLARED);
@@ -452,7 +452,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
             change.record(entry(EventType.CLUSTER_DECLARED).about(SHOP));
             change.record(entry(EventType.NODE_DECLARED).about(SHOP, NODE_1));
         });
-        pass(LONG);
+        advanceClock(LONG);
         Revision later = record(EventType.OBSERVER_LOST);
         JournalFilter all = JournalFilter.ALL;
         Optional<Revision> end = Optional.of(later.next());
@@ -465,7 +465,7 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
                 .containsExactly(EventType.NODE_DECLARED, EventType.CLUSTER_DECLARED);
         assertThat(types(filter(Set.of(), null, SHOP, NODE_1, "tester")).getFirst())
                 .isEqualTo(EventType.NODE_DECLARED);
-        assertThat(types(filter(Set.of(), null, null, null, "nobody"))).isEmpty();
+        assertThat(types(filter(Set.of(), null, null, null, "unknown-actor"))).isEmpty();
         assertThat(list(view -> view.journal(between(at, at.plusNanos(1_000)), end, 10)))
                 .extracting(JournalEvent::revision)
                 .containsExactly(later);
@@ -515,11 +515,11 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
     }
 
     @Test
-    void aRehearsalDoesAllAndCommitsNothing() {
+    void dryRunExecutesChangeAndRollsBack() {
         putTopology();
         Revision start = revision();
 
-        Cluster rehearsed = store.rehearse(change -> {
+        Cluster previewed = store.dryRun(change -> {
             change.record(entry(EventType.CLUSTER_DECLARED));
             Cluster stored = change.put(cluster("cart"));
             change.delete(SHOP);
@@ -528,11 +528,11 @@ abstract class ClusterStateStoreContract extends ClusterPrimaryContract {
             return stored;
         });
 
-        assertThat(rehearsed.version()).isEqualTo(start.next());
+        assertThat(previewed.version()).isEqualTo(start.next());
         assertThat(revision()).isEqualTo(start);
         assertThat(list(view -> view.clusters())).extracting(Cluster::id).containsExactly(SHOP);
         assertThat(cursor("consumer")).isEqualTo(Revision.NONE);
-        assertThatThrownBy(() -> store.rehearse(change -> {
+        assertThatThrownBy(() -> store.dryRun(change -> {
                     change.record(entry(EventType.REGION_DECLARED));
                     return change.put(region("north", "a"));
                 }))

@@ -24,62 +24,65 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises to those that work together through it: observers, operations, leases, answers, cursors. */
-abstract class CoordinationContract extends StoreUnderTest {
+/** The store contract for coordination: observers, operations, leases, idempotency records and cursors. */
+abstract class CoordinationContract extends StoreContractBase {
 
     @Test
-    void deletingANodeAndForgettingAnObserverDeleteTheirOpinions() {
+    void deletingNodeOrObserverDeletesItsOpinions() {
         putTopology();
-        for (String eye : List.of("eye-1", "eye-2")) {
-            observers.heartbeat(new ObserverId(eye), "here", 3);
+        for (String observerId : List.of("observer-1", "observer-2")) {
+            observers.heartbeat(new ObserverId(observerId), "here", 3);
             change(change -> {
-                change.put(opinion(eye, "node-1", Opinion.UP));
-                change.put(opinion(eye, "node-2", Opinion.DOWN));
+                change.put(opinion(observerId, "node-1", Opinion.UP));
+                change.put(opinion(observerId, "node-2", Opinion.DOWN));
             });
         }
         assertThat(list(view -> view.opinions())).hasSize(4);
-        assertThat(list(view -> view.opinionsOnDoubtful()))
-                .containsExactly(opinion("eye-1", "node-2", Opinion.DOWN), opinion("eye-2", "node-2", Opinion.DOWN));
+        assertThat(list(view -> view.opinionsOnSuspectNodes()))
+                .containsExactly(
+                        opinion("observer-1", "node-2", Opinion.DOWN), opinion("observer-2", "node-2", Opinion.DOWN));
 
         change(change -> {
             change.record(entry(EventType.NODE_DELETED));
             change.delete(NODE_1);
         });
         assertThat(list(view -> view.opinions()))
-                .containsExactly(opinion("eye-1", "node-2", Opinion.DOWN), opinion("eye-2", "node-2", Opinion.DOWN));
+                .containsExactly(
+                        opinion("observer-1", "node-2", Opinion.DOWN), opinion("observer-2", "node-2", Opinion.DOWN));
 
         change(change -> {
-            change.withdrawOpinion(new ObserverId("eye-2"), new NodeId("node-2"));
-            change.withdrawOpinion(new ObserverId("eye-2"), NODE_1);
+            change.withdrawOpinion(new ObserverId("observer-2"), new NodeId("node-2"));
+            change.withdrawOpinion(new ObserverId("observer-2"), NODE_1);
         });
-        assertThat(list(view -> view.opinions())).containsExactly(opinion("eye-1", "node-2", Opinion.DOWN));
-        change(change -> change.put(opinion("eye-2", "node-2", Opinion.DOWN)));
+        assertThat(list(view -> view.opinions())).containsExactly(opinion("observer-1", "node-2", Opinion.DOWN));
+        change(change -> change.put(opinion("observer-2", "node-2", Opinion.DOWN)));
 
-        change(change -> change.forget(new ObserverId("eye-1")));
+        change(change -> change.deleteObserver(new ObserverId("observer-1")));
         assertThat(list(view -> view.opinionsOn(new NodeId("node-2"))))
-                .containsExactly(opinion("eye-2", "node-2", Opinion.DOWN));
+                .containsExactly(opinion("observer-2", "node-2", Opinion.DOWN));
         assertThat(list(view -> view.observers()))
                 .extracting(observer -> observer.id().value())
-                .containsExactly("eye-2");
+                .containsExactly("observer-2");
     }
 
     @Test
-    void anObservationNeedsNoEventAndReplacesTheOneBefore() {
+    void opinionNeedsNoEventAndReplacesPreviousOpinion() {
         putTopology();
-        observers.heartbeat(new ObserverId("eye-1"), "here", 3);
+        observers.heartbeat(new ObserverId("observer-1"), "here", 3);
         Revision start = revision();
 
-        change(change -> change.put(opinion("eye-1", "node-1", Opinion.UP)));
-        change(change -> change.put(opinion("eye-1", "node-1", Opinion.DOWN)));
+        change(change -> change.put(opinion("observer-1", "node-1", Opinion.UP)));
+        change(change -> change.put(opinion("observer-1", "node-1", Opinion.DOWN)));
 
-        assertThat(list(view -> view.opinionsOn(NODE_1))).containsExactly(opinion("eye-1", "node-1", Opinion.DOWN));
+        assertThat(list(view -> view.opinionsOn(NODE_1)))
+                .containsExactly(opinion("observer-1", "node-1", Opinion.DOWN));
         assertThat(revision()).isEqualTo(start);
     }
 
     @Test
-    void observersLiveByTheStoresClock() {
-        ObserverId eye = new ObserverId("eye-1");
-        List<Observer> first = observers.heartbeat(eye, "north/a", 3);
+    void observerLivenessUsesStoreClock() {
+        ObserverId observerId = new ObserverId("observer-1");
+        List<Observer> first = observers.heartbeat(observerId, "north/a", 3);
         assertThat(first).singleElement().satisfies(observer -> {
             assertThat(observer.live()).isTrue();
             assertThat(observer.votes()).isTrue();
@@ -87,57 +90,59 @@ abstract class CoordinationContract extends StoreUnderTest {
             assertThat(observer.declaredObservers()).isEqualTo(3);
         });
 
-        change(change -> change.markIsolated(eye, true));
-        change(change -> change.markIsolated(eye, true));
-        assertThat(observers.heartbeat(eye, "north/b", 5)).singleElement().satisfies(observer -> {
-            assertThat(observer.isolated()).isTrue();
-            assertThat(observer.votes()).isFalse();
-            assertThat(observer.location()).isEqualTo("north/b");
-        });
-        change(change -> change.markIsolated(eye, false));
+        change(change -> change.markIsolated(observerId, true));
+        change(change -> change.markIsolated(observerId, true));
+        assertThat(observers.heartbeat(observerId, "north/b", 5))
+                .singleElement()
+                .satisfies(observer -> {
+                    assertThat(observer.isolated()).isTrue();
+                    assertThat(observer.votes()).isFalse();
+                    assertThat(observer.location()).isEqualTo("north/b");
+                });
+        change(change -> change.markIsolated(observerId, false));
 
-        pass(Duration.ofSeconds(6));
-        List<Observer> second = observers.heartbeat(new ObserverId("eye-2"), "north/a", 3);
+        advanceClock(Duration.ofSeconds(6));
+        List<Observer> second = observers.heartbeat(new ObserverId("observer-2"), "north/a", 3);
         assertThat(second).extracting(Observer::live).containsExactly(false, true);
         assertThat(list(view -> view.observers())).extracting(Observer::live).containsExactly(false, true);
-        assertThat(observers.heartbeat(eye, "north/b", 5))
+        assertThat(observers.heartbeat(observerId, "north/b", 5))
                 .extracting(Observer::live)
                 .containsExactly(true, true);
     }
 
     @Test
-    void nodesAreAliveByTheStoresClockAsLongAsTheyExist() {
+    void nodeHeartbeatsUseStoreClockAndAreDeletedWithNode() {
         putTopology();
         Revision start = revision();
-        heartbeats.beat(new NodeId("stranger"));
-        heartbeats.beat(NODE_1);
-        pass(Duration.ofSeconds(60));
-        heartbeats.beat(new NodeId("node-2"));
-        assertThat(heartbeats.newest()).hasSize(2);
-        assertThat(silenceOf(NODE_1)).isGreaterThanOrEqualTo(Duration.ofSeconds(60));
-        heartbeats.beat(NODE_1);
-        assertThat(silenceOf(NODE_1)).isLessThan(Duration.ofSeconds(60));
+        heartbeats.recordHeartbeat(new NodeId("stranger"));
+        heartbeats.recordHeartbeat(NODE_1);
+        advanceClock(Duration.ofSeconds(60));
+        heartbeats.recordHeartbeat(new NodeId("node-2"));
+        assertThat(heartbeats.latest()).hasSize(2);
+        assertThat(heartbeatAge(NODE_1)).isGreaterThanOrEqualTo(Duration.ofSeconds(60));
+        heartbeats.recordHeartbeat(NODE_1);
+        assertThat(heartbeatAge(NODE_1)).isLessThan(Duration.ofSeconds(60));
         assertThat(revision()).isEqualTo(start);
 
         change(change -> {
             change.record(entry(EventType.NODE_DELETED));
             change.delete(NODE_1);
         });
-        assertThat(heartbeats.newest()).containsOnlyKeys(new NodeId("node-2"));
+        assertThat(heartbeats.latest()).containsOnlyKeys(new NodeId("node-2"));
     }
 
-    private Duration silenceOf(NodeId node) {
-        return requireNonNull(heartbeats.newest().get(node)).age();
+    private Duration heartbeatAge(NodeId node) {
+        return requireNonNull(heartbeats.latest().get(node)).age();
     }
 
     @Test
-    void aHeartbeatMakesNoRevision() {
+    void heartbeatCreatesNoRevision() {
         putTopology();
-        ObserverId eye = new ObserverId("eye-1");
-        observers.heartbeat(eye, "here", 3);
+        ObserverId observerId = new ObserverId("observer-1");
+        observers.heartbeat(observerId, "here", 3);
         Revision start = revision();
 
-        assertThat(observers.heartbeat(eye, "here", 3)).hasSize(1);
+        assertThat(observers.heartbeat(observerId, "here", 3)).hasSize(1);
 
         assertThat(revision()).isEqualTo(start);
     }
@@ -149,24 +154,25 @@ abstract class CoordinationContract extends StoreUnderTest {
 
         assertThatThrownBy(() -> putOperation(operation(3, "shop"))).isInstanceOf(IllegalStateException.class);
 
-        Operation over = putOperation(ended(first, SOME_TIME));
+        Operation finished = putOperation(ended(first, SOME_TIME));
         Operation third = putOperation(operation(3, "shop"));
-        assertThat(find(view -> view.operation(first.id()))).contains(over);
+        assertThat(find(view -> view.operation(first.id()))).contains(finished);
         assertThat(list(view -> view.activeOperations()))
                 .extracting(operation -> operation.id().value().getLeastSignificantBits())
                 .containsExactly(2L, 3L);
         assertThat(list(view -> view.operations(Optional.of(SHOP), Optional.empty(), Optional.empty(), 10)))
-                .containsExactly(third, over);
+                .containsExactly(third, finished);
         assertThat(list(view -> view.operations(Optional.of(SHOP), Optional.empty(), Optional.of(third.version()), 10)))
-                .containsExactly(over);
+                .containsExactly(finished);
         assertThat(list(view -> view.operations(Optional.empty(), Optional.empty(), Optional.empty(), 1)))
                 .containsExactly(third);
-        assertThat(list(view -> view.operations(Optional.of(SHOP), Optional.of(over.state()), Optional.empty(), 10)))
-                .containsExactly(over);
+        assertThat(list(view ->
+                        view.operations(Optional.of(SHOP), Optional.of(finished.state()), Optional.empty(), 10)))
+                .containsExactly(finished);
     }
 
     @Test
-    void ofManyWhoStartAnOperationOnAClusterOneDoes() throws Exception {
+    void onlyOneConcurrentOperationStartSucceeds() throws Exception {
         List<Boolean> won = inParallel(WRITERS, writer -> {
             try {
                 putOperation(operation(writer, "shop"));
@@ -181,7 +187,7 @@ abstract class CoordinationContract extends StoreUnderTest {
     }
 
     @Test
-    void oneRevisionExplainsOneOperation() {
+    void rejectsTwoOperationsInOneRevision() {
         assertThatThrownBy(() -> change(change -> {
                     change.record(entry(EventType.OPERATION_STARTED));
                     change.put(operation(1, "shop"));
@@ -191,44 +197,44 @@ abstract class CoordinationContract extends StoreUnderTest {
     }
 
     @Test
-    void aLeaseIsGrantedRenewedAndTakenOverWhenItHasRunOut() {
+    void leaseIsGrantedRenewedAndTakenOverAfterExpiry() {
         Lease first = leases.acquire("work", "one", Duration.ofSeconds(10)).orElseThrow();
         assertThat(leases.acquire("work", "two", LONG)).isEmpty();
         Lease other = leases.acquire("other-work", "two", LONG).orElseThrow();
         assertThat(other.holder()).isEqualTo("two");
 
-        pass(Duration.ofSeconds(5));
+        advanceClock(Duration.ofSeconds(5));
         Lease renewed = leases.acquire("work", "one", Duration.ofSeconds(10)).orElseThrow();
         assertThat(renewed.fencingToken()).isEqualTo(first.fencingToken());
 
-        pass(Duration.ofSeconds(11));
+        advanceClock(Duration.ofSeconds(11));
         Lease taken = leases.acquire("work", "two", Duration.ofSeconds(10)).orElseThrow();
         assertThat(taken.fencingToken()).isGreaterThan(first.fencingToken());
         assertThat(leases.acquire("work", "one", LONG)).isEmpty();
 
-        pass(Duration.ofSeconds(11));
+        advanceClock(Duration.ofSeconds(11));
         Lease regained = leases.acquire("work", "two", Duration.ofSeconds(10)).orElseThrow();
         assertThat(regained.fencingToken()).isGreaterThan(taken.fencingToken());
     }
 
     @Test
-    void whoDiedBeforeTheStoresClockWentBackHoldsNoLeaseAndHasNoVote() {
+    void deadReplicaLosesLeaseAndVoteAfterStoreClockIsSetBack() {
         Lease lost = leases.acquire("work", "dead", Duration.ofSeconds(10)).orElseThrow();
-        observers.heartbeat(new ObserverId("eye-1"), "here", 3);
+        observers.heartbeat(new ObserverId("observer-1"), "here", 3);
 
-        pass(Duration.ofMinutes(-5));
+        advanceClock(Duration.ofMinutes(-5));
 
         Lease taken = leases.acquire("work", "two", Duration.ofSeconds(10)).orElseThrow();
         assertThat(taken.fencingToken()).isGreaterThan(lost.fencingToken());
         assertThat(leases.acquire("work", "dead", Duration.ofSeconds(10))).isEmpty();
-        assertThat(observers.heartbeat(new ObserverId("eye-2"), "here", 3))
+        assertThat(observers.heartbeat(new ObserverId("observer-2"), "here", 3))
                 .extracting(Observer::live)
                 .containsExactly(false, true);
         assertThat(list(view -> view.observers())).extracting(Observer::live).containsExactly(false, true);
     }
 
     @Test
-    void aReleasedLeaseIsFreeAndItsTokenStillGrows() {
+    void releasedLeaseIsRegrantedWithHigherToken() {
         Lease first = leases.acquire("work", "one", LONG).orElseThrow();
         leases.release(first);
         Lease second = leases.acquire("work", "two", LONG).orElseThrow();
@@ -241,7 +247,7 @@ abstract class CoordinationContract extends StoreUnderTest {
     }
 
     @Test
-    void leasesOfAKindAreCountedWhileTheyAreHeld() {
+    void countsHeldLeasesByPrefix() {
         Lease first = leases.acquire("work 1", "one", LONG).orElseThrow();
         assertThat(leases.acquire("work 2", "two", Duration.ofSeconds(10))).isPresent();
         assertThat(leases.acquire("rest 1", "two", LONG)).isPresent();
@@ -249,12 +255,12 @@ abstract class CoordinationContract extends StoreUnderTest {
 
         leases.release(first);
         assertThat(leases.countHeld("work ")).isEqualTo(1);
-        pass(Duration.ofSeconds(11));
+        advanceClock(Duration.ofSeconds(11));
         assertThat(leases.countHeld("work ")).isZero();
     }
 
     @Test
-    void ofManyWhoWantALeaseOneGetsIt() throws Exception {
+    void onlyOneConcurrentLeaseAcquisitionSucceeds() throws Exception {
         List<Boolean> won = inParallel(
                 WRITERS,
                 writer -> leases.acquire("work", "holder-" + writer, LONG).isPresent());
@@ -263,14 +269,14 @@ abstract class CoordinationContract extends StoreUnderTest {
     }
 
     @Test
-    void aChangeMadeUnderALostLeaseFails() {
+    void rejectsChangeUnderLostLease() {
         Lease first = leases.acquire("work", "one", Duration.ofSeconds(10)).orElseThrow();
         Revision done = store.change(change -> {
             change.requireLease(first);
             return change.record(entry(EventType.OPERATION_STARTED));
         });
-        pass(Duration.ofSeconds(11));
-        // Run out, but nobody else has been granted it.
+        advanceClock(Duration.ofSeconds(11));
+        // The lease has expired but has not been granted to another holder.
         change(change -> change.requireLease(first));
         assertThat(leases.acquire("work", "two", LONG)).isPresent();
 
@@ -284,8 +290,8 @@ abstract class CoordinationContract extends StoreUnderTest {
     }
 
     @Test
-    void anAnswerIsRememberedPerServiceAndKey() {
-        RememberedAnswer answer = new RememberedAnswer(
+    void storesIdempotencyRecordPerServiceAndKey() {
+        IdempotencyRecord stored = new IdempotencyRecord(
                 "region-service",
                 "alice:k1",
                 "digest",
@@ -294,18 +300,18 @@ abstract class CoordinationContract extends StoreUnderTest {
                 "{\"id\":\"shop\"}",
                 SOME_TIME);
 
-        change(change -> change.remember(answer));
+        change(change -> change.putIdempotencyRecord(stored));
 
-        assertThat(find(view -> view.rememberedAnswer("region-service", "alice:k1")))
-                .contains(answer);
-        assertThat(find(view -> view.rememberedAnswer("failover-service", "alice:k1")))
+        assertThat(find(view -> view.idempotencyRecord("region-service", "alice:k1")))
+                .contains(stored);
+        assertThat(find(view -> view.idempotencyRecord("failover-service", "alice:k1")))
                 .isEmpty();
-        assertThat(find(view -> view.rememberedAnswer("region-service", "bob:k1")))
+        assertThat(find(view -> view.idempotencyRecord("region-service", "bob:k1")))
                 .isEmpty();
     }
 
     @Test
-    void aCursorMovesOnAndNeverBack() {
+    void cursorNeverMovesBackward() {
         assertThat(cursor("webhook")).isEqualTo(Revision.NONE);
 
         change(change -> change.advanceCursor("webhook", new Revision(5)));
@@ -316,21 +322,22 @@ abstract class CoordinationContract extends StoreUnderTest {
     }
 
     @Test
-    void retentionDeletesWhatIsOldAndKeepsTheNewestEvent() {
+    void retentionDeletesExpiredDataAndKeepsLatestEvent() {
         putTopology();
-        observers.heartbeat(new ObserverId("eye-1"), "here", 3);
-        change(change -> change.put(opinion("eye-1", "node-1", Opinion.UP)));
+        observers.heartbeat(new ObserverId("observer-1"), "here", 3);
+        change(change -> change.put(opinion("observer-1", "node-1", Opinion.UP)));
         Instant now = store.read(view -> view.now());
-        change(change -> change.remember(new RememberedAnswer("region-service", "old", "digest", 200, "{}", "", now)));
+        change(change -> change.putIdempotencyRecord(
+                new IdempotencyRecord("region-service", "old", "digest", 200, "{}", "", now)));
         Operation active = putOperation(operation(1, "shop"));
-        Operation over = putOperation(ended(putOperation(operation(2, "cart")), now));
+        Operation finished = putOperation(ended(putOperation(operation(2, "cart")), now));
         Revision newest = revision();
         Lease old = leases.acquire("operation-cart", "one", LONG.dividedBy(10)).orElseThrow();
 
-        pass(LONG);
+        advanceClock(LONG);
         assertThat(leases.acquire("operation-shop", "one", LONG)).isPresent();
         retention.prune(LONG.multipliedBy(2), LONG.multipliedBy(2), LONG.multipliedBy(2), LONG.multipliedBy(2));
-        assertThat(find(view -> view.operation(over.id()))).isPresent();
+        assertThat(find(view -> view.operation(finished.id()))).isPresent();
         assertThat(eventsAfter(new Revision(newest.value() - 2))).hasSize(2);
 
         long deleted = retention.prune(LONG.dividedBy(2), LONG.dividedBy(2), LONG.dividedBy(2), LONG.dividedBy(2));
@@ -346,9 +353,10 @@ abstract class CoordinationContract extends StoreUnderTest {
         assertThat(find(view -> view.eventsAfter(new Revision(newest.value() - 2), 10)))
                 .isEmpty();
         assertThat(eventsAfter(new Revision(newest.value() - 1))).hasSize(1);
-        assertThat(find(view -> view.operation(over.id()))).isEmpty();
+        assertThat(find(view -> view.operation(finished.id()))).isEmpty();
         assertThat(find(view -> view.operation(active.id()))).isPresent();
-        assertThat(find(view -> view.rememberedAnswer("region-service", "old"))).isEmpty();
+        assertThat(find(view -> view.idempotencyRecord("region-service", "old")))
+                .isEmpty();
         assertThat(list(view -> view.opinions())).hasSize(1);
         assertThat(record(EventType.OBSERVER_LOST)).isEqualTo(newest.next());
     }

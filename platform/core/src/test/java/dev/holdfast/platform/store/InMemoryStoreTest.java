@@ -10,13 +10,13 @@ class InMemoryStoreTest extends ClusterStateStoreContract {
     private Instant now = StoreFixtures.SOME_TIME;
 
     @Override
-    protected Subject emptied() {
-        InMemoryClusterStateStore twin = new InMemoryClusterStateStore(() -> now);
-        return new Subject(twin, twin, twin, twin, twin);
+    protected StoreComponents resetStore() {
+        InMemoryClusterStateStore memoryStore = new InMemoryClusterStateStore(() -> now);
+        return new StoreComponents(memoryStore, memoryStore, memoryStore, memoryStore, memoryStore);
     }
 
     @Override
-    protected void pass(Duration time) {
+    protected void advanceClock(Duration time) {
         now = now.plus(time);
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store;
 
 import dev.holdfast.platform.store.postgres.PostgresForTests;
-import dev.holdfast.platform.store.postgres.StoreOnPostgres;
+import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 class PostgresStoreIT extends ClusterStateStoreContract {
 
     private final PostgresForTests.Database database = PostgresForTests.freshDatabase();
-    private final StoreOnPostgres opened = StoreOnPostgres.open(database);
+    private final PostgresStoreFixture opened = PostgresStoreFixture.open(database);
 
     @AfterAll
     void close() {
@@ -22,18 +22,18 @@ class PostgresStoreIT extends ClusterStateStoreContract {
     }
 
     @Override
-    protected Subject emptied() {
+    protected StoreComponents resetStore() {
         execute("TRUNCATE region, zone, cluster, cluster_primary, cluster_spares, cluster_traffic, routing_control,"
                 + " safety_rule, evacuation, host, application, scale, deployment, instance, node, node_health,"
                 + " node_heartbeat, observer, observer_isolation, opinion, observation, operation, lease,"
                 + " remembered_answer, journal_cursor");
-        return new Subject(
+        return new StoreComponents(
                 opened.store(), opened.leases(), opened.observers(), opened.heartbeats(), opened.retention());
     }
 
-    /** The server's clock can't be moved, but what it is compared with can. */
+    /** The server's clock cannot be changed, so the stored timestamps are shifted instead. */
     @Override
-    protected void pass(Duration time) {
+    protected void advanceClock(Duration time) {
         String back = " - interval '" + time.toMillis() + " milliseconds'";
         execute("UPDATE lease SET expires_at = expires_at" + back);
         execute("UPDATE observer SET heartbeat_at = heartbeat_at" + back);

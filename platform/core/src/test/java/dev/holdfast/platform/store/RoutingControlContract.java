@@ -1,9 +1,9 @@
 package dev.holdfast.platform.store;
 
 import static dev.holdfast.model.StoreFixtures.SOME_TIME;
+import static dev.holdfast.model.StoreFixtures.disabledControl;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.evacuation;
-import static dev.holdfast.model.StoreFixtures.off;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises about routing controls and safety rules. */
+/** The store contract for routing controls and safety rules. */
 abstract class RoutingControlContract extends CoordinationContract {
 
     private RoutingControl put(RoutingControl control) {
@@ -32,17 +32,18 @@ abstract class RoutingControlContract extends CoordinationContract {
     }
 
     @Test
-    void routingControlsAreComparedAndGoWithTheirClusterOrRegion() {
+    void routingControlsAreVersionedAndDeletedWithClusterOrRegion() {
         putTopology();
         putRegion("south", "a");
-        RoutingControl shop = put(off("north/shop"));
-        RoutingControl south = put(off("south"));
+        RoutingControl shop = put(disabledControl("north/shop"));
+        RoutingControl south = put(disabledControl("south"));
         assertThat(shop.version()).isLessThan(south.version());
         assertThat(list(view -> view.routingControls())).containsExactly(shop, south);
-        assertThatThrownBy(() -> put(off("south"))).isInstanceOf(StaleVersionException.class);
-        assertThatThrownBy(() -> put(off("west"))).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> put(off("south/none"))).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> change(change -> change.put(off("north")))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> put(disabledControl("south"))).isInstanceOf(StaleVersionException.class);
+        assertThatThrownBy(() -> put(disabledControl("west"))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> put(disabledControl("south/none"))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> change(change -> change.put(disabledControl("north"))))
+                .isInstanceOf(IllegalStateException.class);
 
         RoutingControl on = put(new RoutingControl(
                 south.id(), ControlState.ON, south.changedAt(), "me", Optional.of("repaired"), south.version()));
@@ -68,7 +69,7 @@ abstract class RoutingControlContract extends CoordinationContract {
     }
 
     @Test
-    void evacuationsAreComparedAndGoWithTheirRegion() {
+    void evacuationsAreVersionedAndDeletedWithRegion() {
         putRegion("south", "a");
         putRegion("west", "a");
         Evacuation south = put(evacuation("south", 1));
@@ -77,7 +78,7 @@ abstract class RoutingControlContract extends CoordinationContract {
         assertThatThrownBy(() -> put(evacuation("south", 1))).isInstanceOf(StaleVersionException.class);
         assertThatThrownBy(() -> put(evacuation("nowhere", 1))).isInstanceOf(IllegalStateException.class);
 
-        Evacuation ended = put(south.enters(Evacuation.Phase.ENDED, "all traffic is back", SOME_TIME));
+        Evacuation ended = put(south.transitionTo(Evacuation.Phase.ENDED, "failback completed", SOME_TIME));
         Evacuation next = put(evacuation("south", 2));
         assertThat(list(view -> view.evacuations())).containsExactly(next, ended, west);
         change(change -> {
@@ -88,7 +89,7 @@ abstract class RoutingControlContract extends CoordinationContract {
     }
 
     @Test
-    void safetyRulesAreComparedAndStayUntilTheyAreDeleted() {
+    void safetyRulesAreVersionedAndPersistUntilDeleted() {
         SafetyRule rule = new SafetyRule(
                 new SafetyRuleId("two"),
                 List.of(new RoutingControlId("north"), new RoutingControlId("south/shop")),

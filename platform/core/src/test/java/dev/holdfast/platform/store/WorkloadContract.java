@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises about applications and where they run. */
+/** The store contract for applications and their placement. */
 abstract class WorkloadContract extends RoutingControlContract {
 
     private static final RegionId NORTH = new RegionId("north");
@@ -54,7 +54,7 @@ abstract class WorkloadContract extends RoutingControlContract {
         return new Application(
                 SHOP,
                 new ApplicationSettings(
-                        Map.of(NORTH, new ApplicationSettings.InRegion(2, Map.of("LEVEL", "info"))),
+                        Map.of(NORTH, new ApplicationSettings.RegionSettings(2, Map.of("LEVEL", "info"))),
                         RolloutPlan.DEFAULT,
                         Duration.ofSeconds(30)),
                 Revision.NONE);
@@ -100,10 +100,10 @@ abstract class WorkloadContract extends RoutingControlContract {
     }
 
     @Test
-    void scalesAreComparedAndGoWithTheirApplication() {
+    void scalesAreVersionedAndDeletedWithApplication() {
         putTopology();
         Application shop = put(change -> change.put(shop()));
-        Scale scale = new Scale(SHOP, NORTH, 5, SOME_TIME, "it is busy", Revision.NONE);
+        Scale scale = new Scale(SHOP, NORTH, 5, SOME_TIME, "high load", Revision.NONE);
         Scale stored = put(change -> change.put(scale));
         assertThat(list(view -> view.workloads().scalesOf(SHOP))).containsExactly(stored);
         assertThatThrownBy(() -> put(change -> change.put(scale))).isInstanceOf(StaleVersionException.class);
@@ -115,7 +115,7 @@ abstract class WorkloadContract extends RoutingControlContract {
     }
 
     @Test
-    void podSetsStayWhenTheirApplicationGoes() {
+    void podSetsSurviveApplicationDeletion() {
         putTopology();
         Application shop = put(change -> change.put(shop()));
         PodSet pods = new PodSet(SHOP, NORTH, 10, 3, Set.of(new NodeId("shop-10-x")), Revision.NONE);
@@ -138,7 +138,7 @@ abstract class WorkloadContract extends RoutingControlContract {
     }
 
     @Test
-    void hostsStayAsLongAsTheyHaveInstances() {
+    void hostWithInstancesCannotBeDeleted() {
         putTopology();
         Host box = put(change -> change.put(host("box")));
         assertThat(box).isEqualTo(host("box").withVersion(revision()));
@@ -153,7 +153,7 @@ abstract class WorkloadContract extends RoutingControlContract {
                     return box;
                 }))
                 .isInstanceOf(IllegalStateException.class);
-        Instance stopping = put(change -> change.put(first.enters(Instance.State.STOPPING, SOME_TIME)));
+        Instance stopping = put(change -> change.put(first.transitionTo(Instance.State.STOPPING, SOME_TIME)));
         assertThat(list(view -> view.workloads().instancesOf(SHOP))).containsExactly(stopping);
 
         put(change -> {
@@ -166,7 +166,7 @@ abstract class WorkloadContract extends RoutingControlContract {
     }
 
     @Test
-    void deploymentsGoWithTheirApplicationAndThatWithItsCluster() {
+    void deletingClusterDeletesApplicationAndDeployments() {
         putTopology();
         assertThatThrownBy(() -> put(change -> change.put(deployment(1)))).isInstanceOf(IllegalStateException.class);
         Application shop = put(change -> change.put(shop()));
@@ -178,7 +178,7 @@ abstract class WorkloadContract extends RoutingControlContract {
 
         assertThat(list(view -> view.workloads().deployments(SHOP, 11, 2)))
                 .containsExactly(stored.get(1), stored.get(0));
-        assertThat(store.<Optional<Deployment>>read(view -> view.workloads().newestDeployment(SHOP)))
+        assertThat(store.<Optional<Deployment>>read(view -> view.workloads().latestDeployment(SHOP)))
                 .contains(stored.get(2));
         assertThat(store.<Optional<Deployment>>read(view -> view.workloads().deployment(SHOP, 10)))
                 .contains(stored.get(1));

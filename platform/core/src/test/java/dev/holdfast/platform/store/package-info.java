@@ -1,4 +1,4 @@
-/** The promises of the cluster-state store, tested on every kind of it. */
+/** Contract tests that run against every implementation of the cluster-state store. */
 @NullMarked
 package dev.holdfast.platform.store;
 

@@ -11,7 +11,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Refuses bodies over the limit: at once when their length is announced, else when they turn out to be longer. */
+/** Rejects request bodies above the limit: immediately if the length is declared, and otherwise while reading. */
 final class BodyLimitFilter extends OncePerRequestFilter {
 
     /** A cluster of 5,000 nodes takes about 0.6 MiB. */
@@ -34,7 +34,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     }
 
     static String detail() {
-        return "A body may have " + MAX_BODY_BYTES + " bytes at most. Declare large clusters in parts, node by node.";
+        return "The request body must not exceed " + MAX_BODY_BYTES + " bytes. Declare large clusters node by node.";
     }
 
     private static final class LimitedRequest extends HttpServletRequestWrapper {

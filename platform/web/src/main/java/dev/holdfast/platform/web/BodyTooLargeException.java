@@ -2,7 +2,7 @@ package dev.holdfast.platform.web;
 
 import java.io.IOException;
 
-/** A request's body went over the limit while it was read. */
+/** Indicates that a request body exceeded the limit while it was being read. */
 final class BodyTooLargeException extends IOException {
 
     private static final long serialVersionUID = 1L;

@@ -9,19 +9,23 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Who makes the request that this thread serves.
+ * The authenticated caller of the current request.
  *
- * @param name the token's name; for a service that acts for a user, {@code "user via service"}
+ * @param name the token name, or {@code "user via service"} if a service acts on behalf of a user
  */
 public record Caller(String name) {
 
     private static final Pattern USER = Pattern.compile("[\\x21-\\x7e ]{1,200}");
 
-    /** The caller of the current request. Outside of an authenticated request an {@link IllegalStateException}. */
+    /**
+     * Returns the caller of the current request.
+     *
+     * @throws IllegalStateException if this thread is not serving an authenticated request
+     */
     public static Caller current() {
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
         if (authentication == null || !authentication.isAuthenticated()) {
-            throw new IllegalStateException("no authenticated request is served by this thread");
+            throw new IllegalStateException("this thread is not serving an authenticated request");
         }
         String name = authentication.getName();
         boolean isService = authentication.getAuthorities().stream()

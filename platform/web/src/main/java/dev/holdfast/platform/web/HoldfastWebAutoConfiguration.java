@@ -22,7 +22,7 @@ import org.springframework.http.converter.yaml.JacksonYamlHttpMessageConverter;
 import org.springframework.web.servlet.DispatcherServlet;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What every service on Spring MVC has in common. */
+/** The common configuration of all Spring MVC services. */
 @AutoConfiguration(before = ServletWebSecurityAutoConfiguration.class)
 @ConditionalOnClass(DispatcherServlet.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
@@ -32,11 +32,11 @@ import tools.jackson.databind.json.JsonMapper;
     ProblemAdvice.class,
     RequestConfiguration.class,
     OpenApiConfiguration.class,
-    WriteDescription.class
+    OpenApiCustomizers.class
 })
 public class HoldfastWebAutoConfiguration {
 
-    /** The registered type and the two that were in use before it. */
+    /** The registered YAML media type and two legacy types. */
     private static final List<MediaType> YAML_TYPES = List.of(
             MediaType.APPLICATION_YAML,
             MediaType.parseMediaType("application/x-yaml"),
@@ -59,7 +59,7 @@ public class HoldfastWebAutoConfiguration {
         return new ProblemWriter(mapper, tracer);
     }
 
-    /** After the security chain, so that only known callers are answered. */
+    /** Runs after the security filter chain, so that only authenticated callers reach it. */
     @Bean
     FilterRegistrationBean<BodyLimitFilter> bodyLimit(ProblemWriter problems) {
         FilterRegistrationBean<BodyLimitFilter> registration =

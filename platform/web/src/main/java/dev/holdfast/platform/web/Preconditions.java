@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import org.springframework.http.HttpHeaders;
 
 /**
- * The versions on which a write insists.
+ * The version preconditions of a write request.
  *
- * @param ifMatch the tags one of which must be current, {@code *} for any; empty when every version will do
- * @param onlyCreate whether nothing may be there yet
+ * @param ifMatch ETags of which one must be current, or {@code *} for any; empty if the version does not matter
+ * @param onlyCreate whether the resource must not exist yet
  */
 public record Preconditions(Optional<Set<String>> ifMatch, boolean onlyCreate) {
 
@@ -31,13 +31,17 @@ public record Preconditions(Optional<Set<String>> ifMatch, boolean onlyCreate) {
         ifMatch = ifMatch.map(Set::copyOf);
     }
 
-    /** Reads the headers; a malformed one is a problem. */
+    /**
+     * Parses the headers.
+     *
+     * @throws ProblemException if a header is malformed
+     */
     public static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch) {
         if (!ifNoneMatch.isEmpty() && !ifNoneMatch.equals(List.of(ANY))) {
             throw ProblemException.ofField(
                     ProblemCode.MALFORMED_REQUEST,
                     HttpHeaders.IF_NONE_MATCH,
-                    "a write takes * only, which means: create it, and fail if it exists");
+                    "must be * on a write request, which creates the resource and fails if it already exists");
         }
         if (ifMatch.isEmpty()) {
             return new Preconditions(Optional.empty(), !ifNoneMatch.isEmpty());
@@ -47,24 +51,25 @@ public record Preconditions(Optional<Set<String>> ifMatch, boolean onlyCreate) {
             throw ProblemException.ofField(
                     ProblemCode.MALFORMED_REQUEST,
                     HttpHeaders.IF_MATCH,
-                    "must be the ETag of an earlier answer with its quotes, such as \"42\"");
+                    "must be the ETag of an earlier response, including its quotes, such as \"42\"");
         }
-        Set<String> wanted = Arrays.stream(tags.split(",")).map(String::strip).collect(Collectors.toUnmodifiableSet());
-        return new Preconditions(Optional.of(wanted), !ifNoneMatch.isEmpty());
+        Set<String> expected =
+                Arrays.stream(tags.split(",")).map(String::strip).collect(Collectors.toUnmodifiableSet());
+        return new Preconditions(Optional.of(expected), !ifNoneMatch.isEmpty());
     }
 
     /**
-     * Throws the problem unless the write may go on.
+     * Throws a problem unless the preconditions are met.
      *
-     * @param what names the resource, such as {@code "the region eu"}
-     * @param current its version; empty when it is not there
+     * @param resource describes the resource, such as {@code "the region eu"}
+     * @param current the current version; empty if the resource does not exist
      */
-    public void require(String what, Optional<Revision> current) {
+    public void require(String resource, Optional<Revision> current) {
         if (onlyCreate && current.isPresent()) {
             throw ProblemException.ofField(
                     ProblemCode.ALREADY_EXISTS,
                     HttpHeaders.IF_NONE_MATCH,
-                    what + " exists already, with the ETag " + VersionTag.of(current.get()));
+                    resource + " already exists with the ETag " + VersionTag.of(current.get()));
         }
         if (ifMatch.isEmpty()) {
             return;
@@ -76,9 +81,9 @@ public record Preconditions(Optional<Set<String>> ifMatch, boolean onlyCreate) {
             throw ProblemException.ofField(
                     ProblemCode.STALE_VERSION,
                     HttpHeaders.IF_MATCH,
-                    current.map(version -> what + " has the ETag " + VersionTag.of(version)
-                                    + " now; read it again and repeat the change")
-                            .orElse(what + " is not there"));
+                    current.map(version -> resource + " now has the ETag " + VersionTag.of(version)
+                                    + "; read it again and retry the change")
+                            .orElse(resource + " does not exist"));
         }
     }
 }

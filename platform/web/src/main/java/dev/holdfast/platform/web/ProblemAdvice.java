@@ -29,7 +29,7 @@ import org.springframework.web.method.annotation.MethodArgumentTypeMismatchExcep
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 import tools.jackson.core.JacksonException;
 
-/** Turns every exception that reaches the edge into a problem with a stable code. */
+/** Converts every exception from a controller to a problem response with a stable code. */
 @RestControllerAdvice
 class ProblemAdvice extends ResponseEntityExceptionHandler {
 
@@ -43,18 +43,19 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<Object> problem(ProblemException e) {
-        return problems.answer(e);
+        return problems.toResponse(e);
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> wrongParameter(MethodArgumentTypeMismatchException e) {
-        return field(ProblemCode.MALFORMED_REQUEST, e.getName(), mustBe(e));
+    ResponseEntity<Object> invalidParameter(MethodArgumentTypeMismatchException e) {
+        return fieldProblem(ProblemCode.MALFORMED_REQUEST, e.getName(), expectedFormatMessage(e));
     }
 
     @ExceptionHandler
     ResponseEntity<Object> unexpected(Exception e) {
         log.error("a request failed unexpectedly", e);
-        return simple(ProblemCode.INTERNAL_ERROR, "An unexpected error. The log has it under the trace id.");
+        return problemResponse(
+                ProblemCode.INTERNAL_ERROR, "An unexpected error occurred. Search the log for the trace ID.");
     }
 
     @Override
@@ -62,7 +63,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             HttpMessageNotReadableException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof BodyTooLargeException) {
-                return simple(ProblemCode.DOCUMENT_TOO_LARGE, BodyLimitFilter.detail());
+                return problemResponse(ProblemCode.DOCUMENT_TOO_LARGE, BodyLimitFilter.detail());
             }
             if (cause instanceof ProblemException problem) {
                 return problem(problem);
@@ -71,7 +72,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         if (e.getCause() instanceof JacksonException jackson) {
             return problem(DocumentProblems.of(jackson));
         }
-        return field(ProblemCode.MALFORMED_DOCUMENT, "(document)", "is missing or can't be read");
+        return fieldProblem(ProblemCode.MALFORMED_DOCUMENT, "(document)", "is missing or cannot be read");
     }
 
     @Override
@@ -79,7 +80,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             MethodArgumentNotValidException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         List<FieldError> unreadable = e.getBindingResult().getFieldErrors().stream()
                 .filter(error -> error.isBindingFailure() && error.contains(TypeMismatchException.class))
-                .map(error -> new FieldError(error.getField(), mustBe(error.unwrap(TypeMismatchException.class))))
+                .map(error -> new FieldError(
+                        error.getField(), expectedFormatMessage(error.unwrap(TypeMismatchException.class))))
                 .toList();
         if (!unreadable.isEmpty()) {
             return problems.entity(
@@ -90,9 +92,9 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         }
         Stream<FieldError> fields = e.getBindingResult().getFieldErrors().stream()
                 .map(error -> new FieldError(error.getField(), message(error)));
-        Stream<FieldError> whole = e.getBindingResult().getGlobalErrors().stream()
+        Stream<FieldError> globalErrors = e.getBindingResult().getGlobalErrors().stream()
                 .map(error -> new FieldError("(document)", message(error)));
-        return violations(Stream.concat(fields, whole));
+        return violations(Stream.concat(fields, globalErrors));
     }
 
     @Override
@@ -101,12 +103,12 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         return violations(e.getParameterValidationResults().stream().flatMap(ProblemAdvice::errors));
     }
 
-    /** Everything else that Spring answers: the status decides the code. */
+    /** Handles all other Spring exceptions. The HTTP status determines the problem code. */
     @Override
     protected ResponseEntity<Object> handleExceptionInternal(
             Exception e, @Nullable Object body, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         if (e instanceof MissingRequestValueException missing) {
-            return simple(
+            return problemResponse(
                     ProblemCode.MALFORMED_REQUEST,
                     String.valueOf(missing.getBody().getDetail()));
         }
@@ -127,9 +129,9 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     private static String detail(ProblemCode code, HttpHeaders headers) {
         return switch (code) {
-            case METHOD_NOT_ALLOWED -> "Allowed here: " + headers.getAllow() + ".";
-            case UNSUPPORTED_MEDIA_TYPE -> "Taken here: " + headers.getAccept() + ".";
-            case NOT_FOUND -> "The paths of the API stand at /v3/api-docs.";
+            case METHOD_NOT_ALLOWED -> "Allowed methods: " + headers.getAllow() + ".";
+            case UNSUPPORTED_MEDIA_TYPE -> "Supported media types: " + headers.getAccept() + ".";
+            case NOT_FOUND -> "The API paths are listed at /v3/api-docs.";
             default -> code.title() + ".";
         };
     }
@@ -139,7 +141,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                 found.sorted(Comparator.comparing(FieldError::field)).toList();
         String detail = errors.size() == 1
                 ? errors.getFirst().field() + ": " + errors.getFirst().message()
-                : errors.size() + " fields break a rule; see errors.";
+                : errors.size() + " fields failed validation; see errors.";
         return problems.entity(ProblemCode.VALIDATION_FAILED, detail, errors, new HttpHeaders());
     }
 
@@ -151,8 +153,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                         : new FieldError(parameter, message(error)));
     }
 
-    /** What the parameter must look like; ids say it themselves. */
-    private static String mustBe(TypeMismatchException e) {
+    /** Describes the expected format of a parameter. ID types supply their own message, which must start with "a ". */
+    private static String expectedFormatMessage(TypeMismatchException e) {
         Class<?> type = e.getRequiredType();
         String root = e.getMostSpecificCause() instanceof IllegalArgumentException reason
                 ? String.valueOf(reason.getMessage())
@@ -161,20 +163,20 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             return "must be one of " + Arrays.toString(type.getEnumConstants());
         }
         if (type == Instant.class) {
-            return "must be a time, such as 2026-01-31T12:00:00Z";
+            return "must be a timestamp, such as 2026-01-31T12:00:00Z";
         }
-        return root.startsWith("a ") ? root : "has the wrong form";
+        return root.startsWith("a ") ? root : "has an invalid format";
     }
 
     private static String message(MessageSourceResolvable error) {
         return error.getDefaultMessage() == null ? "is not valid" : error.getDefaultMessage();
     }
 
-    private ResponseEntity<Object> field(ProblemCode code, String field, String message) {
+    private ResponseEntity<Object> fieldProblem(ProblemCode code, String field, String message) {
         return problem(ProblemException.ofField(code, field, message));
     }
 
-    private ResponseEntity<Object> simple(ProblemCode code, String detail) {
+    private ResponseEntity<Object> problemResponse(ProblemCode code, String detail) {
         return problems.entity(code, detail, List.of(), new HttpHeaders());
     }
 }

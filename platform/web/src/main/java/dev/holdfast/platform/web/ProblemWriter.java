@@ -16,7 +16,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes problems, with the trace id under which the logs have them. */
+/** Writes problem responses, including the trace ID that identifies the request in the logs. */
 public final class ProblemWriter {
 
     private final JsonMapper mapper;
@@ -27,17 +27,17 @@ public final class ProblemWriter {
         this.tracer = tracer;
     }
 
-    /** What throwing it would be answered with; for one who has something to commit besides. */
-    public ResponseEntity<Object> answer(ProblemException problem) {
-        return answer(problem, new HttpHeaders());
+    /** Returns the response for a problem without throwing it, for callers that must still commit their transaction. */
+    public ResponseEntity<Object> toResponse(ProblemException problem) {
+        return toResponse(problem, new HttpHeaders());
     }
 
     public ResponseEntity<Object> entity(
             ProblemCode code, String detail, List<FieldError> errors, HttpHeaders headers) {
-        return answer(new ProblemException(code, detail, errors), headers);
+        return toResponse(new ProblemException(code, detail, errors), headers);
     }
 
-    private ResponseEntity<Object> answer(ProblemException problem, HttpHeaders headers) {
+    private ResponseEntity<Object> toResponse(ProblemException problem, HttpHeaders headers) {
         HttpHeaders all = new HttpHeaders();
         all.putAll(headers);
         all.setContentType(MediaType.APPLICATION_PROBLEM_JSON);

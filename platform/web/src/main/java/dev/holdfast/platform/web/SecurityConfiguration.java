@@ -26,7 +26,7 @@ import org.springframework.security.oauth2.server.resource.introspection.OpaqueT
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
 
-/** Every request needs a bearer token of the scope that {@link RequiredScope} names. */
+/** Requires a bearer token with the scope that {@link RequiredScope} specifies for each request. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AccessSettings.class)
 class SecurityConfiguration {
@@ -52,16 +52,18 @@ class SecurityConfiguration {
                             problems.write(
                                     response,
                                     ProblemCode.UNAUTHENTICATED,
-                                    "Send the header \"Authorization: Bearer TOKEN\" with a token that is known here.");
+                                    "Send the header \"Authorization: Bearer TOKEN\" with a valid token.");
                         })
                         .accessDeniedHandler((request, response, e) -> problems.write(
                                 response,
                                 ProblemCode.FORBIDDEN,
-                                neededScope(request.getMethod(), request.getRequestURI()))))
+                                missingScopeMessage(request.getMethod(), request.getRequestURI()))))
                 .exceptionHandling(handling -> handling.accessDeniedHandler((request, response, e) -> problems.write(
-                        response, ProblemCode.FORBIDDEN, neededScope(request.getMethod(), request.getRequestURI()))))
+                        response,
+                        ProblemCode.FORBIDDEN,
+                        missingScopeMessage(request.getMethod(), request.getRequestURI()))))
                 .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-                // No cookie is ever accepted as proof, so there is nothing that another site could make a browser send.
+                // Cookies are never used for authentication, so CSRF protection is unnecessary.
                 .csrf(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable)
@@ -79,8 +81,8 @@ class SecurityConfiguration {
         };
     }
 
-    private static String neededScope(String method, String path) {
-        return "%s %s needs a token with the scope %s."
+    private static String missingScopeMessage(String method, String path) {
+        return "%s %s requires a token with the scope %s."
                 .formatted(
                         method,
                         path,

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A write as far as it doesn't concern the document.
+ * The metadata of a write request, excluding its body.
  *
- * @param target method and path, with the query
- * @param dryRun whether the caller only wants to know what would happen
+ * @param target the method, path and query
+ * @param dryRun whether the change is only previewed
  */
 public record WriteRequest(
         Optional<String> idempotencyKey, String target, Preconditions preconditions, boolean dryRun) {
 
-    /** Set to {@code true} on the answer to a dry run. */
+    /** Set to {@code true} on the response to a dry run. */
     public static final String DRY_RUN_HEADER = "Holdfast-Dry-Run";
 
     /** The header with which a client identifies a request that it may repeat. */

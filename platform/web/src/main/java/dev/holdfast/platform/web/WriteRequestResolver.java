@@ -14,7 +14,9 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Reads a {@link WriteRequest} from headers and query; a malformed one is a problem that names the header. */
+/**
+ * Builds a {@link WriteRequest} from the headers and query. A malformed value causes a problem that names the header.
+ */
 final class WriteRequestResolver implements HandlerMethodArgumentResolver {
 
     static final String DRY_RUN = "dryRun";
@@ -34,7 +36,7 @@ final class WriteRequestResolver implements HandlerMethodArgumentResolver {
         List<String> keys = headers(request, WriteRequest.IDEMPOTENCY_KEY_HEADER);
         if (keys.size() > 1) {
             throw ProblemException.ofField(
-                    ProblemCode.MALFORMED_REQUEST, WriteRequest.IDEMPOTENCY_KEY_HEADER, "must be given once");
+                    ProblemCode.MALFORMED_REQUEST, WriteRequest.IDEMPOTENCY_KEY_HEADER, "must not be repeated");
         }
         return new WriteRequest(
                 keys.stream().findFirst(),

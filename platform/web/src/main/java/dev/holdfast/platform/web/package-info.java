@@ -1,4 +1,7 @@
-/** The servlet shell of the services that run on Spring MVC: access, problems, idempotency, request limits, OpenAPI. */
+/**
+ * The web infrastructure of the Spring MVC services: authorization, problem responses, idempotency, request limits and
+ * OpenAPI.
+ */
 @NullMarked
 package dev.holdfast.platform.web;
 

@@ -17,7 +17,7 @@ class PreconditionsTest {
     private static final Optional<Revision> SEVEN = Optional.of(new Revision(7));
 
     @Test
-    void withoutHeadersEverythingGoes() {
+    void allowsAnyVersionWithoutHeaders() {
         assertThat(Preconditions.parse(List.of(), List.of())).isEqualTo(Preconditions.NONE);
         Preconditions.NONE.require("it", Optional.empty());
         Preconditions.NONE.require("it", SEVEN);
@@ -32,7 +32,7 @@ class PreconditionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "7", "\"7", "\"a\" \"b\"", "*, \"7\"", "\"\u0001\"", "W/7"})
-    void refusesWhatIsNoTag(String tag) {
+    void rejectsMalformedETag(String tag) {
         assertThatThrownBy(() -> Preconditions.parse(List.of(tag), List.of())).isInstanceOf(ProblemException.class);
     }
 
@@ -41,16 +41,16 @@ class PreconditionsTest {
         Preconditions seven = Preconditions.parse(List.of("\"6\", \"7\""), List.of());
         seven.require("it", SEVEN);
         assertThatThrownBy(() -> seven.require("it", Optional.of(new Revision(8))))
-                .hasMessageContaining("it has the ETag \"8\" now");
-        assertThatThrownBy(() -> seven.require("it", Optional.empty())).hasMessageContaining("it is not there");
-        // A weak tag doesn't promise that it is the same byte for byte, so nothing may be based on it.
+                .hasMessageContaining("it now has the ETag \"8\"");
+        assertThatThrownBy(() -> seven.require("it", Optional.empty())).hasMessageContaining("it does not exist");
+        // A weak ETag does not guarantee byte equality, so it cannot satisfy a write precondition.
         assertThatThrownBy(
                         () -> Preconditions.parse(List.of("W/\"7\""), List.of()).require("it", SEVEN))
                 .isInstanceOf(ProblemException.class);
     }
 
     @Test
-    void aStarMatchesAnythingThatIsThere() {
+    void wildcardMatchesAnyExistingResource() {
         Preconditions any = Preconditions.parse(List.of("*"), List.of());
         any.require("it", SEVEN);
         assertThatThrownBy(() -> any.require("it", Optional.empty())).isInstanceOf(ProblemException.class);

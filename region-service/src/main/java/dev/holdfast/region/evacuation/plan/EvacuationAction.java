@@ -5,33 +5,36 @@ import dev.holdfast.model.evacuation.Evacuation.Phase;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What operators can do about an evacuation. */
+/** Operator actions on an evacuation. */
 public enum EvacuationAction {
-    /** It stays as far as it is; a region that failed doesn't come back by itself. */
+    /** Holds the current stage, and suspends the automatic failback of a failed region. */
     PAUSE,
     RESUME,
-    /** Traffic comes back, stage by stage. */
-    RETURN,
-    /** All traffic comes back at once, if the region hasn't lost all of it yet. */
+    /** Restores traffic in stages. */
+    FAILBACK,
+    /** Restores all traffic at once. Allowed only before the region is fully evacuated. */
     ABORT;
 
-    /** What follows; empty when the evacuation isn't in a state for it. */
-    public Optional<Evacuation> apply(Evacuation evacuation, String why, Instant now) {
+    /** Returns the updated evacuation, or empty if its phase does not allow this action. */
+    public Optional<Evacuation> apply(Evacuation evacuation, String reason, Instant now) {
         return switch (this) {
             case PAUSE ->
                 evacuation.hasEnded()
                         ? Optional.empty()
-                        : Optional.of(evacuation.paused() ? evacuation : evacuation.withPaused(true, why));
+                        : Optional.of(evacuation.paused() ? evacuation : evacuation.withPaused(true, reason));
             case RESUME ->
                 evacuation.hasEnded()
                         ? Optional.empty()
-                        : Optional.of(evacuation.paused() ? evacuation.withPaused(false, why) : evacuation);
-            case RETURN ->
-                evacuation.phase() == Phase.AWAY
-                        ? Optional.of(evacuation.withPaused(false, why).enters(Phase.RETURNING, why, now))
-                        : Optional.of(evacuation).filter(its -> its.phase() == Phase.RETURNING);
+                        : Optional.of(evacuation.paused() ? evacuation.withPaused(false, reason) : evacuation);
+            case FAILBACK ->
+                evacuation.phase() == Phase.EVACUATED
+                        ? Optional.of(
+                                evacuation.withPaused(false, reason).transitionTo(Phase.FAILING_BACK, reason, now))
+                        : Optional.of(evacuation).filter(current -> current.phase() == Phase.FAILING_BACK);
             case ABORT ->
-                evacuation.leaves() ? Optional.of(evacuation.enters(Phase.ENDED, why, now)) : Optional.empty();
+                evacuation.draining()
+                        ? Optional.of(evacuation.transitionTo(Phase.ENDED, reason, now))
+                        : Optional.empty();
         };
     }
 }

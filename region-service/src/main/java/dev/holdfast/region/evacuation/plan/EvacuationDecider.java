@@ -6,7 +6,7 @@ import dev.holdfast.model.evacuation.Evacuation.Phase;
 import dev.holdfast.model.evacuation.EvacuationPlan;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.region.load.Rate;
+import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,17 +15,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides how an evacuation goes on. */
+/** Decides the next step of an evacuation. */
 public final class EvacuationDecider {
 
-    /** For one primary, many times what a switchover takes. One that stays for longer doesn't hold up the region's traffic. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /**
+     * Per primary, and many times the duration of a switchover. A primary that takes longer does not delay the traffic
+     * shift.
+     */
+    private static final Duration SWITCHOVER_TIMEOUT = Duration.ofMinutes(1);
 
-    /** After a stage's hold. An instance that isn't ready by then is broken, or finds no host, rather than new. */
-    private static final Duration START = Duration.ofMinutes(2);
+    /**
+     * Counted from the end of the hold time of a stage. An instance that is still not ready is considered broken or
+     * unschedulable.
+     */
+    private static final Duration INSTANCE_START_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Percent more errors where the traffic goes than where it comes from: less may be chance, or have been so before. */
-    private static final double LEEWAY = 10;
+    /**
+     * Percentage points by which the error rate at the target can exceed that at the source. A smaller difference can
+     * be noise, or can predate the shift.
+     */
+    private static final double ERROR_PERCENT_TOLERANCE = 10;
 
     private final EvacuationSnapshot snapshot;
     private final Evacuation evacuation;
@@ -40,14 +49,16 @@ public final class EvacuationDecider {
     }
 
     /**
-     * @param next the evacuation as it stands then
-     * @param control what the region is turned to first; empty when it stays as it is
-     * @param move clusters whose primaries are to leave the region now
+     * The result of one step.
+     *
+     * @param next the updated evacuation
+     * @param control the routing control setting to apply first; empty if unchanged
+     * @param switchovers clusters whose primaries must switch over to another region now
      */
-    public record Decision(Evacuation next, Optional<ControlSetting> control, List<ClusterId> move) {
+    public record Decision(Evacuation next, Optional<ControlSetting> control, List<ClusterId> switchovers) {
 
         public Decision {
-            move = List.copyOf(move);
+            switchovers = List.copyOf(switchovers);
         }
     }
 
@@ -57,80 +68,94 @@ public final class EvacuationDecider {
 
     private Decision decide() {
         if (evacuation.hasEnded()) {
-            return stays(evacuation);
+            return withoutActions(evacuation);
         }
-        if (expected().filter(setting -> !setting.equals(snapshot.control())).isPresent()) {
-            return stays(evacuation.enters(
-                    Phase.ENDED, "somebody has turned the region's routing control, which stays as it is", now));
+        if (expectedControl()
+                .filter(setting -> !setting.equals(snapshot.control()))
+                .isPresent()) {
+            return withoutActions(evacuation.transitionTo(
+                    Phase.ENDED,
+                    "the routing control of the region was changed outside " + "this evacuation and is left as it is",
+                    now));
         }
         return switch (evacuation.phase()) {
-            case MOVING_PRIMARIES -> isLost() ? away("the region has failed on its way out") : movingPrimaries();
-            case LEAVING -> isLost() ? away("the region has failed on its way out") : leaving();
-            case AWAY -> away();
-            case RETURNING -> isLost() ? failedAgain() : returning();
-            case ENDED -> stays(evacuation);
+            case MOVING_PRIMARIES ->
+                hasRegionFailed()
+                        ? decideEvacuated("the region failed during the evacuation")
+                        : decideMovingPrimaries();
+            case DRAINING ->
+                hasRegionFailed() ? decideEvacuated("the region failed during the evacuation") : decideDraining();
+            case EVACUATED -> decideEvacuated();
+            case FAILING_BACK -> hasRegionFailed() ? revertFailback() : decideFailingBack();
+            case ENDED -> withoutActions(evacuation);
         };
     }
 
-    /** What the control was turned to last; empty while it hasn't been. */
-    private Optional<ControlSetting> expected() {
+    /** Returns the setting that this evacuation last applied, or empty if it has applied none. */
+    private Optional<ControlSetting> expectedControl() {
         boolean untouched = evacuation.phase() == Phase.MOVING_PRIMARIES
-                || (evacuation.phase() == Phase.LEAVING && evacuation.stage() == 0);
+                || (evacuation.phase() == Phase.DRAINING && evacuation.stage() == 0);
         int moved = evacuation.moved();
         return untouched
                 ? Optional.empty()
                 : Optional.of(moved == 100 ? ControlSetting.OFF : ControlSetting.on(100 - moved));
     }
 
-    private boolean isLost() {
-        return !snapshot.health().isFit() && snapshot.othersFit();
+    private boolean hasRegionFailed() {
+        return !snapshot.health().isHealthy() && snapshot.otherRegionHealthy();
     }
 
-    private static Decision stays(Evacuation next) {
+    private static Decision withoutActions(Evacuation next) {
         return new Decision(next, Optional.empty(), List.of());
     }
 
-    private Decision away(String why) {
-        return new Decision(evacuation.enters(Phase.AWAY, why, now), Optional.of(ControlSetting.OFF), List.of());
+    private Decision decideEvacuated(String reason) {
+        return new Decision(
+                evacuation.transitionTo(Phase.EVACUATED, reason, now), Optional.of(ControlSetting.OFF), List.of());
     }
 
-    /** It is wanted back, also when an operator has sent it away. */
-    private Decision failedAgain() {
+    /** Failback has been requested, so it restarts automatically even if the evacuation was manual. */
+    private Decision revertFailback() {
         return new Decision(
-                evacuation.causedByFailure().enters(Phase.AWAY, "the region has failed again", now),
+                evacuation
+                        .causedByFailure()
+                        .transitionTo(Phase.EVACUATED, "the region failed again during failback", now),
                 Optional.of(ControlSetting.OFF),
                 List.of());
     }
 
-    private Decision movingPrimaries() {
-        List<ClusterId> primaries = primaries();
+    private Decision decideMovingPrimaries() {
+        List<ClusterId> primaries = primariesToMove();
         Optional<ClusterId> next = primaries.stream()
                 .filter(cluster -> !evacuation.stuck().contains(cluster))
                 .findFirst();
         if (next.isEmpty()) {
-            return stays(evacuation.enters(
-                    Phase.LEAVING,
+            return withoutActions(evacuation.transitionTo(
+                    Phase.DRAINING,
                     primaries.isEmpty()
-                            ? "no primary is left that could be elsewhere"
-                            : "the primaries of %s can't leave now and follow later; GET /api/v1/clusters/ID/explain says what keeps them"
+                            ? "no primaries remain that can move to another region"
+                            : ("the primaries of %s cannot switch over now and will be retried later; "
+                                            + "see GET /api/v1/clusters/ID/explain for the reason")
                                     .formatted(primaries),
                     now));
         }
         if (evacuation.paused()) {
-            return stays(evacuation);
+            return withoutActions(evacuation);
         }
-        List<ClusterId> move = List.of(next.get());
-        String status = "the primary of " + next.get() + " is to leave";
+        List<ClusterId> switchovers = List.of(next.get());
+        String status = "switching over the primary of " + next.get();
         if (!status.equals(evacuation.status())) {
-            return new Decision(evacuation.turnsTo(status, now), Optional.empty(), move);
+            return new Decision(evacuation.restartTimer(status, now), Optional.empty(), switchovers);
         }
-        return now.isBefore(evacuation.since().plus(PATIENCE))
-                ? new Decision(evacuation, Optional.empty(), move)
-                : stays(evacuation.givesUp(next.get()).withStatus("the primary of " + next.get() + " can't leave now"));
+        return now.isBefore(evacuation.since().plus(SWITCHOVER_TIMEOUT))
+                ? new Decision(evacuation, Optional.empty(), switchovers)
+                : withoutActions(evacuation
+                        .withStuckPrimary(next.get())
+                        .withStatus("switchover of the primary of " + next.get() + " timed out"));
     }
 
-    /** Those that could be elsewhere, in the order in which they are to leave. */
-    private List<ClusterId> primaries() {
+    /** Returns the clusters whose primaries can move to another region, in switchover order. */
+    private List<ClusterId> primariesToMove() {
         return plan.movePrimaries()
                 ? Stream.concat(plan.primaries().stream(), snapshot.primaries().stream())
                         .filter(snapshot.primaries()::contains)
@@ -139,121 +164,131 @@ public final class EvacuationDecider {
                 : List.of();
     }
 
-    private Decision leaving() {
-        Answers answers = snapshot.health().answers();
-        Optional<Evacuation> held = held(answers.others(), "in the other regions", answers.own(), "here");
+    private Decision decideDraining() {
+        RegionResponseRates rates = snapshot.health().responseRates();
+        Optional<Evacuation> held =
+                holdCurrentStage(rates.others(), "in the other regions", rates.own(), "in this region");
         if (held.isPresent()) {
-            return stays(held.get());
+            return withoutActions(held.get());
         }
-        if (!snapshot.othersFit()) {
-            return stays(evacuation.withStatus("it waits for another region that is on, and fit"));
+        if (!snapshot.otherRegionHealthy()) {
+            return withoutActions(evacuation.withStatus("waiting for another region that is on and healthy"));
         }
         if (!snapshot.loads().known()) {
-            return stays(evacuation.withStatus("it waits until the gateways tell how much traffic there is"));
+            return withoutActions(evacuation.withStatus("waiting for traffic reports from the gateways"));
         }
         if (snapshot.control().state() == ControlState.OFF) {
-            return away("it gets no traffic already");
+            return decideEvacuated("the region already receives no traffic");
         }
-        Optional<Evacuation> unprepared = unprepared();
-        if (unprepared.isPresent()) {
-            return stays(unprepared.get());
+        Optional<Evacuation> waiting = waitForInstances();
+        if (waiting.isPresent()) {
+            return withoutActions(waiting.get());
         }
         int share = snapshot.control().share();
-        Evacuation begun = evacuation;
-        // Somebody may have given it less before: an evacuation never leads more there.
-        while (100 - plan.stages().get(begun.stage()) >= share) {
-            begun = begun.atNextStage("", now);
+        Evacuation current = evacuation;
+        // The share can have been lowered earlier, and an evacuation must never raise it.
+        while (100 - plan.stages().get(current.stage()) >= share) {
+            current = current.atNextStage("", now);
         }
-        int next = plan.stages().get(begun.stage());
-        double part = (next - (100.0 - share)) / share;
-        List<ClusterId> overloaded = snapshot.loads().utilisationWithout(evacuation.region(), part).entrySet().stream()
-                .filter(cluster -> cluster.getValue() > plan.maxUtilisation())
-                .map(Map.Entry::getKey)
-                .toList();
+        int next = plan.stages().get(current.stage());
+        double movedFraction = (next - (100.0 - share)) / share;
+        List<ClusterId> overloaded =
+                snapshot.loads().utilizationAfterShift(evacuation.region(), movedFraction).entrySet().stream()
+                        .filter(cluster -> cluster.getValue() > plan.maxUtilization())
+                        .map(Map.Entry::getKey)
+                        .toList();
         if (!overloaded.isEmpty()) {
-            return stays(evacuation.withStatus(
-                    "it waits until the other regions can take %d %% and stay below %d %% of the capacity of %s"
-                            .formatted(next, plan.maxUtilisation(), overloaded)));
+            return withoutActions(
+                    evacuation.withStatus(("waiting until the other regions can absorb %d%% of the traffic"
+                                    + " and stay below %d%% of the capacity of %s")
+                            .formatted(next, plan.maxUtilization(), overloaded)));
         }
         return next == 100
-                ? away("all traffic goes elsewhere")
+                ? decideEvacuated("moved all traffic to other regions")
                 : new Decision(
-                        begun.atNextStage(next + " % of the traffic goes elsewhere", now),
+                        current.atNextStage("moved " + next + "% of the traffic to other regions", now),
                         Optional.of(ControlSetting.on(100 - next)),
                         List.of());
     }
 
     /**
-     * The evacuation as it stands while it is paused, or the present stage has to go well for longer.
+     * Returns the updated evacuation if it is paused or the current stage has not been healthy for long enough;
+     * otherwise empty.
      *
-     * @param there what users get where the traffic goes
-     * @param here what they get where it comes from
+     * @param target the response rate where the traffic moves to
+     * @param source the response rate where the traffic comes from
      */
-    private Optional<Evacuation> held(Rate there, String nameOfThere, Rate here, String nameOfHere) {
-        boolean goesWell =
-                !snapshot.health().answers().areMany() || there.errorPercent() <= here.errorPercent() + LEEWAY;
-        Evacuation watched = evacuation;
-        if (evacuation.stage() > 0 && goesWell != evacuation.fitSince().isPresent()) {
-            watched = goesWell
-                    ? evacuation.withFitSince(Optional.of(now)).withStatus("the present stage goes well again")
+    private Optional<Evacuation> holdCurrentStage(
+            ResponseRate target, String targetName, ResponseRate source, String sourceName) {
+        boolean isStageHealthy = !snapshot.health().responseRates().hasEnoughTraffic()
+                || target.errorPercent() <= source.errorPercent() + ERROR_PERCENT_TOLERANCE;
+        Evacuation updated = evacuation;
+        if (evacuation.stage() > 0
+                && isStageHealthy != evacuation.healthySince().isPresent()) {
+            updated = isStageHealthy
+                    ? evacuation.withHealthySince(Optional.of(now)).withStatus("the current stage is healthy again")
                     : evacuation
-                            .withFitSince(Optional.empty())
-                            .withStatus("it waits, as %.0f %% of the answers %s are errors, and %.0f %% %s"
-                                    .formatted(there.errorPercent(), nameOfThere, here.errorPercent(), nameOfHere));
+                            .withHealthySince(Optional.empty())
+                            .withStatus("waiting because the error rate is %.0f%% %s, compared with %.0f%% %s"
+                                    .formatted(target.errorPercent(), targetName, source.errorPercent(), sourceName));
         }
-        boolean isLongEnough = evacuation.stage() == 0
-                || watched.fitSince()
+        boolean holdElapsed = evacuation.stage() == 0
+                || updated.healthySince()
                         .filter(since -> !now.isBefore(since.plus(plan.hold())))
                         .isPresent();
-        return evacuation.paused() || !isLongEnough ? Optional.of(watched) : Optional.empty();
+        return evacuation.paused() || !holdElapsed ? Optional.of(updated) : Optional.empty();
     }
 
-    /** The evacuation as it stands while the instances start that are to take the next stage's traffic. */
-    private Optional<Evacuation> unprepared() {
-        boolean waits = !snapshot.lacking().isEmpty()
-                && now.isBefore(evacuation.since().plus(plan.hold()).plus(START));
-        return waits
-                ? Optional.of(evacuation.withStatus(
-                        "it waits for the instances of %s that are to take the traffic".formatted(snapshot.lacking())))
+    /** Returns the updated evacuation while the instances for the next stage are still starting; otherwise empty. */
+    private Optional<Evacuation> waitForInstances() {
+        boolean shouldWait = !snapshot.unreadyApplications().isEmpty()
+                && now.isBefore(evacuation.since().plus(plan.hold()).plus(INSTANCE_START_TIMEOUT));
+        return shouldWait
+                ? Optional.of(evacuation.withStatus("waiting for the instances of %s to become ready for the traffic"
+                        .formatted(snapshot.unreadyApplications())))
                 : Optional.empty();
     }
 
-    private Decision away() {
-        Optional<Instant> fitSince =
-                snapshot.health().couldServe() ? evacuation.fitSince().or(() -> Optional.of(now)) : Optional.empty();
-        Evacuation watched = fitSince.equals(evacuation.fitSince())
+    private Decision decideEvacuated() {
+        Optional<Instant> healthySince =
+                snapshot.health().canServe() ? evacuation.healthySince().or(() -> Optional.of(now)) : Optional.empty();
+        Evacuation updated = healthySince.equals(evacuation.healthySince())
                 ? evacuation
                 : evacuation
-                        .withFitSince(fitSince)
-                        .withStatus(
-                                "it is out of service, and " + (fitSince.isPresent() ? "fit to come back" : "not fit"));
-        boolean isFree = evacuation.cause() == Cause.FAILURE && !evacuation.paused();
-        if (isFree && fitSince.isPresent() && !snapshot.othersFit()) {
+                        .withHealthySince(healthySince)
+                        .withStatus("the region is out of service and "
+                                + (healthySince.isPresent() ? "healthy enough for failback" : "unhealthy"));
+        boolean canFailBackAutomatically = evacuation.cause() == Cause.FAILURE && !evacuation.paused();
+        if (canFailBackAutomatically && healthySince.isPresent() && !snapshot.otherRegionHealthy()) {
             return new Decision(
-                    evacuation.enters(Phase.ENDED, "all traffic is back at once, as no other region is fit", now),
+                    evacuation.transitionTo(
+                            Phase.ENDED, "restored all traffic at once because no other region is healthy", now),
                     Optional.of(ControlSetting.on(100)),
                     List.of());
         }
-        boolean comesBack = isFree
-                && fitSince.filter(since -> !now.isBefore(since.plus(plan.stabilizationWindow())))
+        boolean shouldFailBack = canFailBackAutomatically
+                && healthySince
+                        .filter(since -> !now.isBefore(since.plus(plan.stabilizationWindow())))
                         .isPresent();
-        if (comesBack) {
-            return stays(watched.enters(Phase.RETURNING, "the region is fit again, and has been for long enough", now));
+        if (shouldFailBack) {
+            return withoutActions(updated.transitionTo(
+                    Phase.FAILING_BACK, "the region has been healthy for the entire stabilization window", now));
         }
-        return new Decision(watched, Optional.empty(), evacuation.paused() ? List.of() : primaries());
+        return new Decision(updated, Optional.empty(), evacuation.paused() ? List.of() : primariesToMove());
     }
 
-    private Decision returning() {
-        Answers answers = snapshot.health().answers();
-        Optional<Evacuation> held = held(answers.own(), "here", answers.others(), "in the other regions")
-                .or(this::unprepared);
+    private Decision decideFailingBack() {
+        RegionResponseRates rates = snapshot.health().responseRates();
+        Optional<Evacuation> held = holdCurrentStage(
+                        rates.own(), "in this region", rates.others(), "in the other regions")
+                .or(this::waitForInstances);
         if (held.isPresent()) {
-            return stays(held.get());
+            return withoutActions(held.get());
         }
         int next = plan.stages().get(evacuation.stage());
-        Evacuation further = next == 100
-                ? evacuation.enters(Phase.ENDED, "all traffic is back", now)
-                : evacuation.atNextStage(next + " % of the traffic is back", now);
-        return new Decision(further, Optional.of(ControlSetting.on(next)), List.of());
+        Evacuation advanced = next == 100
+                ? evacuation.transitionTo(Phase.ENDED, "restored all traffic", now)
+                : evacuation.atNextStage("restored " + next + "% of the traffic", now);
+        return new Decision(advanced, Optional.of(ControlSetting.on(next)), List.of());
     }
 }

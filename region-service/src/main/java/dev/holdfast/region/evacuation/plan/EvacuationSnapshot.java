@@ -8,28 +8,28 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Every fact that an evacuation goes by.
+ * All inputs to an evacuation decision.
  *
- * @param now by the store's clock
- * @param control what the region's routing control is turned to
- * @param health of the region
- * @param othersFit whether another region is on, and fit
- * @param loads by which it is decided whether the others can take more
- * @param lacking applications that don't have all instances yet where the traffic goes next
- * @param primaries clusters whose primary the region has, and that could have it elsewhere
+ * @param now the current time on the store clock
+ * @param control the current routing control setting of the region
+ * @param health the health of the region
+ * @param otherRegionHealthy whether another region is on and healthy
+ * @param loads the loads that determine whether the other regions can absorb more traffic
+ * @param unreadyApplications applications whose instances are not yet ready where the traffic moves next
+ * @param primaries clusters whose primary is in the region and can move to another region
  */
 public record EvacuationSnapshot(
         Instant now,
         Evacuation evacuation,
         ControlSetting control,
         RegionHealth health,
-        boolean othersFit,
+        boolean otherRegionHealthy,
         RegionLoads loads,
-        List<ClusterId> lacking,
+        List<ClusterId> unreadyApplications,
         List<ClusterId> primaries) {
 
     public EvacuationSnapshot {
-        lacking = List.copyOf(lacking);
+        unreadyApplications = List.copyOf(unreadyApplications);
         primaries = List.copyOf(primaries);
     }
 }

@@ -11,7 +11,7 @@ import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.load.Traffic;
+import dev.holdfast.region.load.TrafficRates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,100 +20,108 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whether a region still serves, by the word of observers in other regions and the verdicts on its nodes.
+ * The health of a region, derived from node verdicts and from the opinions of observers in other regions.
  *
- * @param nodes that are meant to serve there
- * @param down of them
- * @param failure empty while the region is fit
- * @param answers what its users get, beside those of the other regions
+ * @param nodes the number of nodes that are expected to serve
+ * @param down how many of those nodes are down
+ * @param failure empty while the region is healthy
+ * @param responseRates the response rates of this region and of the others
  */
-public record RegionHealth(RegionId region, int nodes, int down, Optional<Failure> failure, Answers answers) {
+public record RegionHealth(
+        RegionId region, int nodes, int down, Optional<Failure> failure, RegionResponseRates responseRates) {
 
-    /** One node that is down is its cluster's matter, however small the region is. */
-    private static final int FEWEST_DOWN = 2;
+    /** A single down node is a cluster problem, however small the region is. */
+    private static final int MIN_DOWN_NODES = 2;
 
-    /** @param since when it came to this; empty where only the present answers tell */
+    /**
+     * The reason why a region counts as failed.
+     *
+     * @param since when the failure started; empty if it is inferred from the current error rate
+     */
     public record Failure(String reason, Optional<Instant> since) {}
 
     /**
-     * What is known of all regions.
+     * The observations about all regions.
      *
-     * @param opinions on every node that some observer holds DOWN
+     * @param opinions the opinions on every node that at least one observer reports as DOWN
      */
-    public record Evidence(ClusterState state, List<Observer> observers, List<NodeOpinion> opinions, Traffic traffic) {}
+    public record Evidence(
+            ClusterState state, List<Observer> observers, List<NodeOpinion> opinions, TrafficRates traffic) {}
 
     /**
-     * From when on a region counts as failed.
+     * The thresholds at which a region counts as failed.
      *
-     * @param down percent of its nodes
-     * @param errors percent of its answers, if other regions answer better
+     * @param downPercent percentage of nodes that are down
+     * @param errorPercent percentage of error responses; applies only if other regions do better
      */
-    public record Limits(int down, int errors) {}
+    public record Thresholds(int downPercent, int errorPercent) {}
 
-    public boolean isFit() {
+    public boolean isHealthy() {
         return failure.isEmpty();
     }
 
-    /** Whether it is fit, and has a node to serve with. */
-    public boolean couldServe() {
-        return isFit() && nodes > down;
+    /** Returns whether the region is healthy and has at least one node that is up. */
+    public boolean canServe() {
+        return isHealthy() && nodes > down;
     }
 
-    public static RegionHealth of(RegionId region, Evidence evidence, Limits limits) {
-        Outside outside = new Outside(region, evidence);
+    public static RegionHealth of(RegionId region, Evidence evidence, Thresholds thresholds) {
+        RemoteObservers remoteObservers = new RemoteObservers(region, evidence);
         List<Node> nodes = evidence.state().clusters().values().stream()
-                .flatMap(members -> members.nodes().stream().filter(node -> isMeantToServe(members, node)))
+                .flatMap(clusterSnapshot ->
+                        clusterSnapshot.nodes().stream().filter(node -> isExpectedToServe(clusterSnapshot, node)))
                 .filter(node -> node.region().equals(region))
                 .toList();
         List<Instant> down = nodes.stream()
-                .flatMap(node -> downSince(node, evidence.state(), outside).stream())
+                .flatMap(node -> downSince(node, evidence.state(), remoteObservers).stream())
                 .sorted()
                 .toList();
-        int enough = Math.max(FEWEST_DOWN, Math.ceilDiv(nodes.size() * limits.down(), 100));
-        Answers answers = Answers.of(region, evidence.state(), evidence.traffic());
-        Optional<Failure> failure = down.size() >= enough && outside.isQuorum()
+        int downThreshold = Math.max(MIN_DOWN_NODES, Math.ceilDiv(nodes.size() * thresholds.downPercent(), 100));
+        RegionResponseRates responseRates = RegionResponseRates.of(region, evidence.state(), evidence.traffic());
+        Optional<Failure> failure = down.size() >= downThreshold && remoteObservers.hasQuorum()
                 ? Optional.of(new Failure(
                         "%d of its %d nodes are down".formatted(down.size(), nodes.size()),
-                        Optional.of(down.get(enough - 1))))
-                : errors(answers, limits);
-        return new RegionHealth(region, nodes.size(), down.size(), failure, answers);
+                        Optional.of(down.get(downThreshold - 1))))
+                : errorRateFailure(responseRates, thresholds);
+        return new RegionHealth(region, nodes.size(), down.size(), failure, responseRates);
     }
 
-    /** A node that has never joined, as it still starts, is nobody's loss. */
-    static boolean isMeantToServe(ClusterState.Members members, Node node) {
+    /** A node that is still starting and has never synchronized does not count as lost. */
+    static boolean isExpectedToServe(ClusterState.ClusterSnapshot clusterSnapshot, Node node) {
         return node.adminState() == AdminState.ENABLED
-                && node.synchronisedIn().isPresent()
-                && !members.isSpareAtRest(node);
+                && node.synchronizedIn().isPresent()
+                && !clusterSnapshot.isInactiveSpare(node);
     }
 
-    private static Optional<Instant> downSince(Node node, ClusterState state, Outside outside) {
+    private static Optional<Instant> downSince(Node node, ClusterState state, RemoteObservers remoteObservers) {
         return Optional.ofNullable(state.clusters().get(node.cluster()))
-                .flatMap(members -> members.healthOf(node.id()))
+                .flatMap(clusterSnapshot -> clusterSnapshot.healthOf(node.id()))
                 .filter(health ->
                         health.decided().filter(HealthStatus.UNHEALTHY::equals).isPresent())
                 .map(NodeHealth::since)
-                .or(() -> outside.holdsDownSince(node.id()));
+                .or(() -> remoteObservers.majorityDownSince(node.id()));
     }
 
-    private static Optional<Failure> errors(Answers answers, Limits limits) {
-        // What fails everywhere is no region's fault, and no other region would do better.
-        boolean failed = answers.areMany()
-                && answers.own().errorPercent() >= limits.errors()
-                && answers.others().errorPercent() < limits.errors() / 2.0;
+    private static Optional<Failure> errorRateFailure(RegionResponseRates responseRates, Thresholds thresholds) {
+        // Errors that occur everywhere are not caused by this region, and no other region would do better.
+        boolean failed = responseRates.hasEnoughTraffic()
+                && responseRates.own().errorPercent() >= thresholds.errorPercent()
+                && responseRates.others().errorPercent() < thresholds.errorPercent() / 2.0;
         return failed
                 ? Optional.of(new Failure(
-                        "more than %d %% of its answers are errors".formatted(limits.errors()), Optional.empty()))
+                        "at least %d%% of its responses are errors".formatted(thresholds.errorPercent()),
+                        Optional.empty()))
                 : Optional.empty();
     }
 
-    /** The observers that watch a region from elsewhere. */
-    private static final class Outside {
+    /** The observers that monitor a region from other regions. */
+    private static final class RemoteObservers {
 
         private final Set<ObserverId> voting;
         private final int declared;
         private final Map<NodeId, List<NodeOpinion>> opinions;
 
-        Outside(RegionId region, Evidence evidence) {
+        RemoteObservers(RegionId region, Evidence evidence) {
             this.voting = evidence.observers().stream()
                     .filter(observer -> observer.votes() && !isIn(region, observer))
                     .map(Observer::id)
@@ -128,19 +136,22 @@ public record RegionHealth(RegionId region, int nodes, int down, Optional<Failur
                     .collect(Collectors.groupingBy(NodeOpinion::node));
         }
 
-        /** Locations are such as {@code eu/zone-a}. */
+        /** Locations have the form {@code eu/zone-a}. */
         private static boolean isIn(RegionId region, Observer observer) {
             return observer.location().equals(region.value())
                     || observer.location().startsWith(region.value() + "/");
         }
 
-        /** More than half of all observers there are have to be elsewhere, or it could be them who are cut off. */
-        boolean isQuorum() {
+        /** A majority of all observers must be outside the region; otherwise they might be the partitioned side. */
+        boolean hasQuorum() {
             return 2 * voting.size() > declared;
         }
 
-        /** When most of those that watch the node came to hold it DOWN; empty when most don't. */
-        Optional<Instant> holdsDownSince(NodeId node) {
+        /**
+         * Returns when a majority of the observers of the node first reported it as DOWN; empty if there is no such
+         * majority.
+         */
+        Optional<Instant> majorityDownSince(NodeId node) {
             List<NodeOpinion> known = opinions.getOrDefault(node, List.of());
             List<Instant> down = known.stream()
                     .filter(opinion -> opinion.opinion() == Opinion.DOWN)

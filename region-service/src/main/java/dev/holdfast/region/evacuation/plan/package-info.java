@@ -1,4 +1,4 @@
-/** When a region has failed, and how it leaves and comes back, decided without doing anything. */
+/** Pure decisions about region failure, evacuation and failback. */
 @NullMarked
 package dev.holdfast.region.evacuation.plan;
 

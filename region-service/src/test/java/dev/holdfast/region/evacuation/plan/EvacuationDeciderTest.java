@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.evacuation.Evacuation.Phase;
+import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.evacuation.EvacuationPlan;
-import dev.holdfast.model.evacuation.Impact;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.load.Rate;
 import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,23 +35,23 @@ class EvacuationDeciderTest {
     private static final ClusterId ORDERS = new ClusterId("orders");
     private static final Duration HOLD = Duration.ofSeconds(10);
 
-    /** Users ask 100 times a second, half of them in each region, and each region could serve {@code capacity}. */
-    private static final class World {
+    /** Simulates 100 requests per second, split evenly between two regions that can each serve {@code capacity}. */
+    private static final class Simulation {
 
         private Instant now = Instant.EPOCH;
         private ControlSetting control = ControlSetting.on(100);
-        private boolean fit = true;
-        private boolean othersFit = true;
+        private boolean healthy = true;
+        private boolean otherRegionHealthy = true;
         private int nodes = 2;
         private double capacity = 1000;
-        private boolean gatewaysTell = true;
+        private boolean trafficKnown = true;
         private double errorsElsewhere;
-        private final List<ClusterId> lacking = new ArrayList<>();
+        private final List<ClusterId> unreadyApplications = new ArrayList<>();
         private final List<ClusterId> primaries = new ArrayList<>();
-        private final Set<ClusterId> refused = new HashSet<>();
+        private final Set<ClusterId> failingSwitchovers = new HashSet<>();
         private Evacuation evacuation;
 
-        World(Evacuation.Cause cause, EvacuationPlan plan) {
+        Simulation(Evacuation.Cause cause, EvacuationPlan plan) {
             evacuation = new Evacuation(
                     EU,
                     1,
@@ -64,7 +64,7 @@ class EvacuationDeciderTest {
                     Set.of(),
                     false,
                     "",
-                    new Impact(0, 0, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of()),
+                    new EvacuationImpact(0, 0, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of()),
                     "ada",
                     Optional.empty(),
                     now,
@@ -78,8 +78,8 @@ class EvacuationDeciderTest {
 
         void tick() {
             now = now.plusSeconds(1);
-            RegionLoads.Load here = new RegionLoads.Load(50 * share(), 2, OptionalDouble.of(capacity));
-            RegionLoads.Load there = new RegionLoads.Load(100 - 50 * share(), 2, OptionalDouble.of(capacity));
+            RegionLoads.Load evacuatedLoad = new RegionLoads.Load(50 * share(), 2, OptionalDouble.of(capacity));
+            RegionLoads.Load otherLoad = new RegionLoads.Load(100 - 50 * share(), 2, OptionalDouble.of(capacity));
             double before = share();
             EvacuationDecider.Decision decision = EvacuationDecider.decide(new EvacuationSnapshot(
                     now,
@@ -89,28 +89,30 @@ class EvacuationDeciderTest {
                             EU,
                             nodes,
                             0,
-                            fit
+                            healthy
                                     ? Optional.empty()
-                                    : Optional.of(new RegionHealth.Failure("it fails", Optional.empty())),
-                            new Answers(
-                                    new Rate(here.rate(), 0, Duration.ZERO),
-                                    new Rate(there.rate(), there.rate() * errorsElsewhere, Duration.ZERO))),
-                    othersFit,
-                    new RegionLoads(Map.of(SHOP, Map.of(EU, here, US, there)), gatewaysTell),
-                    lacking,
+                                    : Optional.of(new RegionHealth.Failure("simulated failure", Optional.empty())),
+                            new RegionResponseRates(
+                                    new ResponseRate(evacuatedLoad.rate(), 0, Duration.ZERO),
+                                    new ResponseRate(
+                                            otherLoad.rate(), otherLoad.rate() * errorsElsewhere, Duration.ZERO))),
+                    otherRegionHealthy,
+                    new RegionLoads(Map.of(SHOP, Map.of(EU, evacuatedLoad, US, otherLoad)), trafficKnown),
+                    unreadyApplications,
                     primaries));
             evacuation = decision.next();
             control = decision.control().orElse(control);
-            primaries.removeIf(cluster -> decision.move().contains(cluster) && !refused.contains(cluster));
-            assertThat(share() < before && !othersFit)
-                    .as("traffic leaves while nobody else is fit: %s", evacuation)
+            primaries.removeIf(
+                    cluster -> decision.switchovers().contains(cluster) && !failingSwitchovers.contains(cluster));
+            assertThat(share() < before && !otherRegionHealthy)
+                    .as("traffic was moved away while no other region was healthy: %s", evacuation)
                     .isFalse();
-            assertThat(share() > before && evacuation.leaves())
-                    .as("traffic comes back while the region is to lose it: %s", evacuation)
+            assertThat(share() > before && evacuation.draining())
+                    .as("traffic increased while the region was being evacuated: %s", evacuation)
                     .isFalse();
-            boolean planned = fit && evacuation.phase() == Phase.LEAVING;
+            boolean planned = healthy && evacuation.phase() == Phase.DRAINING;
             assertThat(planned && share() < before && 100 - 50 * share() > 0.85 * capacity + 1)
-                    .as("the others get more than they can take: %s", evacuation)
+                    .as("the other regions were overloaded: %s", evacuation)
                     .isFalse();
         }
 
@@ -126,204 +128,209 @@ class EvacuationDeciderTest {
     }
 
     @Test
-    void primariesLeaveFirstInTheirOrderThenTrafficStageByStage() {
-        World world = new World(Evacuation.Cause.ORDERED, plan(SHOP));
-        world.primaries.addAll(List.of(ORDERS, SHOP));
-        world.tick();
-        assertThat(world.primaries).containsExactly(ORDERS);
-        world.run(3);
-        assertThat(world.primaries).isEmpty();
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        world.run(9);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        world.run(1);
-        assertThat(world.control).isEqualTo(ControlSetting.on(50));
-        world.run(10);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
-        assertThat(world.evacuation.phase()).isEqualTo(Phase.AWAY);
+    void movesPrimariesInOrderThenTrafficInStages() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan(SHOP));
+        simulation.primaries.addAll(List.of(ORDERS, SHOP));
+        simulation.tick();
+        assertThat(simulation.primaries).containsExactly(ORDERS);
+        simulation.run(3);
+        assertThat(simulation.primaries).isEmpty();
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        simulation.run(9);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        simulation.run(1);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(50));
+        simulation.run(10);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
+        assertThat(simulation.evacuation.phase()).isEqualTo(Phase.EVACUATED);
 
-        // It was ordered, and so is its return.
-        world.run(1000);
-        assertThat(world.evacuation.phase()).isEqualTo(Phase.AWAY);
-        world.evacuation = EvacuationAction.RETURN
-                .apply(world.evacuation, "back", world.now)
+        // A manual evacuation requires a manual failback.
+        simulation.run(1000);
+        assertThat(simulation.evacuation.phase()).isEqualTo(Phase.EVACUATED);
+        simulation.evacuation = EvacuationAction.FAILBACK
+                .apply(simulation.evacuation, "back", simulation.now)
                 .orElseThrow();
-        world.run(25);
-        assertThat(world.control).isEqualTo(ControlSetting.on(100));
-        assertThat(world.evacuation.hasEnded()).isTrue();
+        simulation.run(25);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
+        assertThat(simulation.evacuation.hasEnded()).isTrue();
     }
 
     @Test
-    void whoFailsOnTheWayBackComesBackByItselfWhenItHasBeenWellForTheWholeWindow() {
-        World world = new World(Evacuation.Cause.ORDERED, plan());
-        world.run(30);
-        world.evacuation = EvacuationAction.RETURN
-                .apply(world.evacuation, "back", world.now)
+    void failureDuringFailbackRetriesAfterStabilizationWindow() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.run(30);
+        simulation.evacuation = EvacuationAction.FAILBACK
+                .apply(simulation.evacuation, "back", simulation.now)
                 .orElseThrow();
-        world.run(2);
-        assertThat(world.control).isEqualTo(ControlSetting.on(10));
-        world.fit = false;
-        world.run(100);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
-        world.fit = true;
-        world.run(60);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
-        world.run(30);
-        assertThat(world.control).isEqualTo(ControlSetting.on(100));
+        simulation.run(2);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(10));
+        simulation.healthy = false;
+        simulation.run(100);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
+        simulation.healthy = true;
+        simulation.run(60);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
+        simulation.run(30);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
     }
 
     @Test
-    void aStageWaitsUntilTheOthersHaveRoomForIt() {
-        World world = new World(Evacuation.Cause.ORDERED, plan());
-        world.capacity = 80;
-        world.run(100);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        assertThat(world.evacuation.status()).contains("85 %").contains("shop");
-        world.capacity = 200;
-        world.run(12);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
+    void stageWaitsForCapacityInOtherRegions() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.capacity = 80;
+        simulation.run(100);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        assertThat(simulation.evacuation.status()).contains("85%").contains("shop");
+        simulation.capacity = 200;
+        simulation.run(12);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
     }
 
     @Test
-    void aStageWaitsForTheInstancesThatAreToTakeItsTrafficButNotForever() {
-        World world = new World(Evacuation.Cause.ORDERED, plan());
-        world.lacking.add(SHOP);
-        world.run(100);
-        assertThat(world.control).isEqualTo(ControlSetting.on(100));
-        assertThat(world.evacuation.status()).contains("the instances of [shop]");
-        world.lacking.clear();
-        world.run(1);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
+    void stageWaitsForTargetInstancesUntilTimeout() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.unreadyApplications.add(SHOP);
+        simulation.run(100);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
+        assertThat(simulation.evacuation.status()).contains("the instances of [shop]");
+        simulation.unreadyApplications.clear();
+        simulation.run(1);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
 
-        // They never start.
-        world.lacking.add(SHOP);
-        world.run(129);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        world.run(1);
-        assertThat(world.control).isEqualTo(ControlSetting.on(50));
+        // The instances never start.
+        simulation.unreadyApplications.add(SHOP);
+        simulation.run(129);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        simulation.run(1);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(50));
 
-        world.lacking.clear();
-        world.run(10);
-        world.evacuation = EvacuationAction.RETURN
-                .apply(world.evacuation, "back", world.now)
+        simulation.unreadyApplications.clear();
+        simulation.run(10);
+        simulation.evacuation = EvacuationAction.FAILBACK
+                .apply(simulation.evacuation, "back", simulation.now)
                 .orElseThrow();
-        world.lacking.add(SHOP);
-        world.run(100);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
-        world.lacking.clear();
-        world.run(1);
-        assertThat(world.control).isEqualTo(ControlSetting.on(10));
+        simulation.unreadyApplications.add(SHOP);
+        simulation.run(100);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
+        simulation.unreadyApplications.clear();
+        simulation.run(1);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(10));
     }
 
     @Test
-    void aPrimaryThatCannotLeaveHoldsNobodyUpForLong() {
-        World world = new World(Evacuation.Cause.ORDERED, plan());
-        world.primaries.addAll(List.of(ORDERS, SHOP));
-        world.refused.add(ORDERS);
-        world.run(60);
-        assertThat(world.primaries).containsExactly(ORDERS, SHOP);
-        world.run(2);
-        assertThat(world.primaries).containsExactly(ORDERS);
-        assertThat(world.control).isEqualTo(ControlSetting.on(100));
-        world.run(2);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        world.run(30);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
-        assertThat(world.primaries).containsExactly(ORDERS);
-        world.refused.clear();
-        world.run(1);
-        assertThat(world.primaries).isEmpty();
+    void stuckPrimaryDelaysEvacuationOnlyUntilTimeout() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.primaries.addAll(List.of(ORDERS, SHOP));
+        simulation.failingSwitchovers.add(ORDERS);
+        simulation.run(60);
+        assertThat(simulation.primaries).containsExactly(ORDERS, SHOP);
+        simulation.run(2);
+        assertThat(simulation.primaries).containsExactly(ORDERS);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
+        simulation.run(2);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        simulation.run(30);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
+        assertThat(simulation.primaries).containsExactly(ORDERS);
+        simulation.failingSwitchovers.clear();
+        simulation.run(1);
+        assertThat(simulation.primaries).isEmpty();
     }
 
     @Test
-    void aStageGoesWellOnlyWhileUsersGetNoMoreErrorsElsewhere() {
-        World world = new World(Evacuation.Cause.ORDERED, plan());
-        world.run(3);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        world.errorsElsewhere = 0.3;
-        world.run(100);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        assertThat(world.evacuation.status()).contains("30 % of the answers in the other regions are errors");
-        world.errorsElsewhere = 0.05;
-        world.run(10);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
-        world.run(1);
-        assertThat(world.control).isEqualTo(ControlSetting.on(50));
+    void stageHoldsWhileOtherRegionsHaveHigherErrorRate() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.run(3);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        simulation.errorsElsewhere = 0.3;
+        simulation.run(100);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        assertThat(simulation.evacuation.status()).contains("the error rate is 30% in the other regions");
+        simulation.errorsElsewhere = 0.05;
+        simulation.run(10);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
+        simulation.run(1);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(50));
     }
 
     @Test
-    void noTrafficLeavesWhileNobodyTellsHowMuchThereIs() {
-        World world = new World(Evacuation.Cause.ORDERED, plan());
-        world.gatewaysTell = false;
-        world.run(100);
-        assertThat(world.control).isEqualTo(ControlSetting.on(100));
-        assertThat(world.evacuation.status()).contains("until the gateways tell");
-        world.gatewaysTell = true;
-        world.run(1);
-        assertThat(world.control).isEqualTo(ControlSetting.on(90));
+    void movesNoTrafficWhileLoadIsUnknown() {
+        Simulation simulation = new Simulation(Evacuation.Cause.MANUAL, plan());
+        simulation.trafficKnown = false;
+        simulation.run(100);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
+        assertThat(simulation.evacuation.status()).contains("waiting for traffic reports");
+        simulation.trafficKnown = true;
+        simulation.run(1);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(90));
     }
 
     @Test
-    void aRegionWithoutNodesIsNotFitToComeBack() {
-        World world = new World(Evacuation.Cause.FAILURE, plan());
-        world.run(30);
-        assertThat(world.evacuation.phase()).isEqualTo(Phase.AWAY);
-        world.nodes = 0;
-        world.run(1000);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
-        world.nodes = 2;
-        world.run(60);
-        assertThat(world.control).isEqualTo(ControlSetting.OFF);
-        world.run(30);
-        assertThat(world.control).isEqualTo(ControlSetting.on(100));
+    void doesNotFailBackToRegionWithoutNodes() {
+        Simulation simulation = new Simulation(Evacuation.Cause.FAILURE, plan());
+        simulation.run(30);
+        assertThat(simulation.evacuation.phase()).isEqualTo(Phase.EVACUATED);
+        simulation.nodes = 0;
+        simulation.run(1000);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
+        simulation.nodes = 2;
+        simulation.run(60);
+        assertThat(simulation.control).isEqualTo(ControlSetting.OFF);
+        simulation.run(30);
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
     }
 
     @Test
-    void aRegionThatHasLessTrafficAlreadyNeverGetsMoreOnItsWayOut() {
-        World off = new World(Evacuation.Cause.ORDERED, plan());
+    void evacuationNeverRaisesReducedShare() {
+        Simulation off = new Simulation(Evacuation.Cause.MANUAL, plan());
         off.control = ControlSetting.OFF;
         off.run(5);
-        assertThat(off.evacuation.phase()).isEqualTo(Phase.AWAY);
+        assertThat(off.evacuation.phase()).isEqualTo(Phase.EVACUATED);
 
-        World reduced = new World(Evacuation.Cause.ORDERED, plan());
+        Simulation reduced = new Simulation(Evacuation.Cause.MANUAL, plan());
         reduced.control = ControlSetting.on(70);
         reduced.run(3);
         assertThat(reduced.control).isEqualTo(ControlSetting.on(50));
         reduced.run(20);
-        assertThat(reduced.evacuation.phase()).isEqualTo(Phase.AWAY);
+        assertThat(reduced.evacuation.phase()).isEqualTo(Phase.EVACUATED);
     }
 
-    /** What has to hold whatever happens is checked by the world at every tick. */
+    /** The simulation checks the invariants on every tick. */
     @Property(tries = 300)
-    void whateverFailsAndWhateverOperatorsDoTheRegionComesBack(@ForAll long seed) {
+    void failbackCompletesAfterRandomFailuresAndActions(@ForAll long seed) {
         Random random = new Random(seed);
-        World world = new World(random.nextBoolean() ? Evacuation.Cause.ORDERED : Evacuation.Cause.FAILURE, plan());
-        for (int i = 0; i < 500 && !world.evacuation.hasEnded(); i++) {
+        Simulation simulation =
+                new Simulation(random.nextBoolean() ? Evacuation.Cause.MANUAL : Evacuation.Cause.FAILURE, plan());
+        for (int i = 0; i < 500 && !simulation.evacuation.hasEnded(); i++) {
             switch (random.nextInt(40)) {
-                case 0 -> world.fit = !world.fit;
-                case 1 -> world.othersFit = !world.othersFit;
-                case 2 -> world.capacity = 60 + random.nextInt(200);
+                case 0 -> simulation.healthy = !simulation.healthy;
+                case 1 -> simulation.otherRegionHealthy = !simulation.otherRegionHealthy;
+                case 2 -> simulation.capacity = 60 + random.nextInt(200);
                 case 3, 4 -> {
                     EvacuationAction action = List.of(
-                                    EvacuationAction.PAUSE, EvacuationAction.RESUME, EvacuationAction.RETURN)
+                                    EvacuationAction.PAUSE, EvacuationAction.RESUME, EvacuationAction.FAILBACK)
                             .get(random.nextInt(3));
-                    world.evacuation =
-                            action.apply(world.evacuation, "", world.now).orElse(world.evacuation);
+                    simulation.evacuation = action.apply(simulation.evacuation, "", simulation.now)
+                            .orElse(simulation.evacuation);
                 }
                 default -> {}
             }
-            world.tick();
+            simulation.tick();
         }
-        world.fit = true;
-        world.othersFit = true;
-        world.capacity = 1000;
-        world.evacuation =
-                EvacuationAction.RESUME.apply(world.evacuation, "", world.now).orElse(world.evacuation);
-        world.run(200);
-        world.evacuation =
-                EvacuationAction.RETURN.apply(world.evacuation, "", world.now).orElse(world.evacuation);
-        world.run(200);
-        assertThat(world.evacuation.hasEnded()).as("%s", world.evacuation).isTrue();
-        assertThat(world.control).isEqualTo(ControlSetting.on(100));
+        simulation.healthy = true;
+        simulation.otherRegionHealthy = true;
+        simulation.capacity = 1000;
+        simulation.evacuation = EvacuationAction.RESUME
+                .apply(simulation.evacuation, "", simulation.now)
+                .orElse(simulation.evacuation);
+        simulation.run(200);
+        simulation.evacuation = EvacuationAction.FAILBACK
+                .apply(simulation.evacuation, "", simulation.now)
+                .orElse(simulation.evacuation);
+        simulation.run(200);
+        assertThat(simulation.evacuation.hasEnded())
+                .as("%s", simulation.evacuation)
+                .isTrue();
+        assertThat(simulation.control).isEqualTo(ControlSetting.on(100));
     }
 }

@@ -6,23 +6,26 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How many worlds is set as for failovers: {@code -Dholdfast.simulation.seeds=1 -Dholdfast.simulation.from=SEED} runs one alone. */
+/**
+ * Simulates regions under faults. To run a single seed, pass {@code -Dholdfast.simulation.seeds=1
+ * -Dholdfast.simulation.from=SEED}.
+ */
 class RegionSimulationTest {
 
-    private static final int USUAL = 500;
-    private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", USUAL);
-    private static final long FROM = Long.getLong("holdfast.simulation.from", 1);
+    private static final int DEFAULT_SEEDS = 500;
+    private static final long SEEDS = Long.getLong("holdfast.simulation.seeds", DEFAULT_SEEDS);
+    private static final long FIRST_SEED = Long.getLong("holdfast.simulation.from", 1);
 
     private static final int TICKS = 600;
-    private static final int LONG = 800;
+    private static final int SETTLE_SECONDS = 800;
 
-    private static void run(long seed, Consumer<RegionWorld> life, Consumer<RegionWorld> end) {
+    private static void run(long seed, Consumer<RegionWorld> step, Consumer<RegionWorld> finish) {
         RegionWorld world = new RegionWorld(seed);
         try {
             for (int i = 0; i < TICKS; i++) {
-                life.accept(world);
+                step.accept(world);
             }
-            end.accept(world);
+            finish.accept(world);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
         }
@@ -30,30 +33,28 @@ class RegionSimulationTest {
 
     @Test
     @Tag("sampled")
-    void someRegionServesWhateverFailsAndWhateverOperatorsDoAtOnce() {
-        long refusals = 0;
-        for (long seed = FROM; seed < FROM + SEEDS; seed++) {
+    void someRegionServesDespiteFaultsAndConcurrentOperatorActions() {
+        long rejections = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             RegionWorld[] last = new RegionWorld[1];
             run(seed, RegionWorld::tickWithFaults, world -> {
-                world.settle(LONG);
+                world.settle(SETTLE_SECONDS);
                 last[0] = world;
             });
-            refusals += last[0].refusals;
+            rejections += last[0].rejections;
         }
-        if (SEEDS >= USUAL) {
-            assertThat(refusals)
-                    .as("changes that would have turned off too much")
-                    .isPositive();
+        if (SEEDS >= DEFAULT_SEEDS) {
+            assertThat(rejections).as("changes rejected by safety rules").isPositive();
         }
     }
 
     @Test
     @Tag("sampled")
-    void aTenthMoreOrLessUsersChangeNothing() {
-        for (long seed = FROM; seed < FROM + SEEDS / 10 + 1; seed++) {
-            run(seed, RegionWorld::tickWithUsersOnly, world -> {
+    void tenPercentLoadVariationCausesNoScaling() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 10 + 1; seed++) {
+            run(seed, RegionWorld::tickWithLoadVariation, world -> {
                 assertThat(world.regions.values())
-                        .allSatisfy(region -> assertThat(region.changes).isZero());
+                        .allSatisfy(region -> assertThat(region.scalingChanges).isZero());
                 assertThat(world.outages).isLessThan(10);
             });
         }

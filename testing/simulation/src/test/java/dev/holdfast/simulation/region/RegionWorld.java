@@ -8,8 +8,8 @@ import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.deployment.RolloutPlan;
 import dev.holdfast.model.deployment.Strategy;
 import dev.holdfast.model.evacuation.Evacuation;
+import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.evacuation.EvacuationPlan;
-import dev.holdfast.model.evacuation.Impact;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
@@ -27,18 +27,18 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.region.evacuation.plan.Answers;
 import dev.holdfast.region.evacuation.plan.EvacuationAction;
 import dev.holdfast.region.evacuation.plan.EvacuationDecider;
 import dev.holdfast.region.evacuation.plan.EvacuationSnapshot;
 import dev.holdfast.region.evacuation.plan.RegionHealth;
+import dev.holdfast.region.evacuation.plan.RegionResponseRates;
 import dev.holdfast.region.load.RegionLoads;
 import dev.holdfast.region.rollout.DeploymentAction;
 import dev.holdfast.region.rollout.DeploymentDecider;
 import dev.holdfast.region.rollout.DeploymentSnapshot;
 import dev.holdfast.region.rollout.Replica;
 import dev.holdfast.region.safety.ControlSetting;
-import dev.holdfast.region.safety.ControlSnapshot;
+import dev.holdfast.region.safety.RoutingControlSnapshot;
 import dev.holdfast.region.safety.SafetyDecider;
 import dev.holdfast.region.scaling.ScalingDecider;
 import java.net.URI;
@@ -61,9 +61,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Three regions that serve one application by the deciders that run in production, a second at a time, and a fourth that runs instances
- * only now and then. What has to hold is checked after each step: some region is on, nobody is turned off who is the last to serve, enough
- * instances serve while they are replaced, and no region has a release for good that none has served.
+ * Simulates three regions that serve one application, in one-second steps, using the production deciders. A fourth
+ * region runs instances only occasionally.
+ *
+ * <p>These invariants are checked after each step: at least one region is on; the last serving region is never turned
+ * off; enough instances serve during a rollout; and no region completes a release that has never served traffic.
  */
 final class RegionWorld {
 
@@ -71,8 +73,8 @@ final class RegionWorld {
     private static final RegionId STANDBY = new RegionId("standby");
     private static final int FAILED_AFTER = 5;
 
-    /** Requests a second that the instances are meant for with which everything begins. */
-    private static final double USUAL = 3.0 * SimulatedRegion.NODES * SimulatedRegion.NODE_RATE;
+    /** The requests per second for which the initial instances are sized. */
+    private static final double BASE_LOAD = 3.0 * SimulatedRegion.NODES * SimulatedRegion.NODE_RATE;
 
     private static final EvacuationPlan PLAN =
             new EvacuationPlan(List.of(25, 100), Duration.ofSeconds(5), 85, true, List.of(), Duration.ofSeconds(30));
@@ -81,33 +83,33 @@ final class RegionWorld {
     private final Map<RegionId, RoutingControl> controls = new HashMap<>();
     private final Map<RegionId, Evacuation> evacuations = new HashMap<>();
     private final Random random;
-    private final Deque<String> story = new ArrayDeque<>();
-    /** Releases that had all traffic of some region, with instances that served. */
-    private final Set<Long> served = new HashSet<>();
+    private final Deque<String> trace = new ArrayDeque<>();
+    /** The releases that have had all traffic of some region, with ready instances. */
+    private final Set<Long> servedReleases = new HashSet<>();
 
     private Instant now = Instant.EPOCH;
     private Deployment deployment;
-    private double load = USUAL;
-    private int made;
+    private double load = BASE_LOAD;
+    private int instanceCount;
     int outages;
-    int refusals;
+    int rejections;
 
     RegionWorld(long seed) {
         random = new Random(seed);
         for (String name : List.of("ap", "eu", "us")) {
             SimulatedRegion region = new SimulatedRegion(new RegionId(name), SimulatedRegion.NODES);
             regions.put(region.id, region);
-            IntStream.range(0, region.nodes).forEach(_ -> make(region, 1));
+            IntStream.range(0, region.nodes).forEach(_ -> createInstance(region, 1));
         }
         regions.put(STANDBY, new SimulatedRegion(STANDBY, 0));
         deployment = deployment(1);
     }
 
-    private void make(SimulatedRegion region, long release) {
-        region.make(new NodeId("shop-" + release + "-" + made++), release, now);
+    private void createInstance(SimulatedRegion region, long release) {
+        region.createInstance(new NodeId("shop-" + release + "-" + instanceCount++), release, now);
     }
 
-    /** Of release 1 to all regions, or of the next one after what they run. */
+    /** Creates the deployment of release 1 to all regions, or of the release after the current one. */
     private Deployment deployment(long number) {
         List<Strategy.Type> types = List.of(Strategy.Type.values());
         Strategy.Type type = types.get(random.nextInt(types.size()));
@@ -118,8 +120,8 @@ final class RegionWorld {
                         new Strategy.Step(100, Duration.ofSeconds(5), false));
         Map<RegionId, Rollout> rollouts = new HashMap<>();
         regions.keySet()
-                .forEach(region ->
-                        rollouts.put(region, Rollout.waiting(number == 1 ? Optional.empty() : runs(region), now)));
+                .forEach(region -> rollouts.put(
+                        region, Rollout.waiting(number == 1 ? Optional.empty() : currentRelease(region), now)));
         return new Deployment(
                 SHOP,
                 number,
@@ -132,17 +134,17 @@ final class RegionWorld {
                         RolloutPlan.OnFailure.CONTINUE),
                 DeploymentState.RUNNING,
                 rollouts,
-                "somebody",
+                "operator",
                 now,
                 Optional.empty(),
                 Optional.empty(),
                 Revision.NONE);
     }
 
-    /** As the service does: what the region is on, or else what most of its instances are. */
-    private Optional<Long> runs(RegionId region) {
+    /** Returns the release that the region serves, or else that of most of its instances, as the service does. */
+    private Optional<Long> currentRelease(RegionId region) {
         return Optional.ofNullable(deployment.regions().get(region))
-                .flatMap(its -> its.runs(deployment.number()))
+                .flatMap(rollout -> rollout.servingRelease(deployment.number()))
                 .or(() -> Objects.requireNonNull(regions.get(region)).replicas.values().stream()
                         .collect(Collectors.groupingBy(Replica::release, Collectors.counting()))
                         .entrySet()
@@ -151,30 +153,30 @@ final class RegionWorld {
                         .map(Map.Entry::getKey));
     }
 
-    /** As many users as usual, or more or fewer by what is tolerated. */
-    void tickWithUsersOnly() {
-        load = USUAL * (1 + ScalingDecider.TOLERANCE * (2 * random.nextDouble() - 1));
+    /** Runs one step with the base load, varied within the scaling tolerance. */
+    void tickWithLoadVariation() {
+        load = BASE_LOAD * (1 + ScalingDecider.TOLERANCE * (2 * random.nextDouble() - 1));
         tick();
     }
 
     void tickWithFaults() {
         switch (random.nextInt(60)) {
-            case 0 -> any().lose();
+            case 0 -> randomRegion().fail();
             case 1, 2, 3 -> regions.values().forEach(region -> region.lostFor = 0);
             case 4 -> load = 200 + random.nextInt(2000);
             case 5, 6 -> {
-                SimulatedRegion region = any();
+                SimulatedRegion region = randomRegion();
                 region.replicas.values().stream()
                         .findAny()
-                        .ifPresent(replica -> region.condition(
+                        .ifPresent(replica -> region.setCondition(
                                 replica, random.nextBoolean() ? Replica.Condition.LOST : Replica.Condition.UNREADY));
             }
-            case 7, 8 -> turnAtOnce();
-            case 9 -> evacuate(any().id);
-            case 10 -> deployAnother();
+            case 7, 8 -> setControlsConcurrently();
+            case 9 -> evacuate(randomRegion().id);
+            case 10 -> deployNextRelease();
             case 11 ->
                 deployment = DeploymentAction.ABORT
-                        .apply(deployment, "somebody wants it", now)
+                        .apply(deployment, "requested by operator", now)
                         .orElse(deployment);
             case 12 -> {
                 SimulatedRegion standby = Objects.requireNonNull(regions.get(STANDBY));
@@ -185,23 +187,23 @@ final class RegionWorld {
         tick();
     }
 
-    private SimulatedRegion any() {
+    private SimulatedRegion randomRegion() {
         return List.copyOf(regions.values()).get(random.nextInt(regions.size()));
     }
 
-    /** Several people turn controls in the same moment: each change is one transaction. */
-    private void turnAtOnce() {
+    /** Simulates several operators who set controls simultaneously. Each change is one transaction. */
+    private void setControlsConcurrently() {
         for (int i = 0; i < 3; i++) {
-            ControlSetting wanted = random.nextInt(3) == 0 ? ControlSetting.on(100) : ControlSetting.OFF;
-            if (!turn(any().id, wanted, "somebody")) {
-                refusals++;
+            ControlSetting desired = random.nextInt(3) == 0 ? ControlSetting.on(100) : ControlSetting.OFF;
+            if (!setControl(randomRegion().id, desired, "operator")) {
+                rejections++;
             }
         }
     }
 
     private void evacuate(RegionId region) {
         if (evacuations.values().stream().allMatch(Evacuation::hasEnded)) {
-            evacuations.put(region, evacuation(region, Evacuation.Cause.ORDERED, Evacuation.Phase.MOVING_PRIMARIES));
+            evacuations.put(region, evacuation(region, Evacuation.Cause.MANUAL, Evacuation.Phase.MOVING_PRIMARIES));
         }
     }
 
@@ -217,19 +219,19 @@ final class RegionWorld {
                 Optional.empty(),
                 Set.of(),
                 false,
-                "it begins",
-                new Impact(0, 0, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of()),
-                "somebody",
+                "started",
+                new EvacuationImpact(0, 0, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of()),
+                "operator",
                 Optional.empty(),
                 now,
                 Optional.empty(),
                 Revision.NONE);
     }
 
-    private void deployAnother() {
+    private void deployNextRelease() {
         if (deployment.state().isFinal()) {
             deployment = deployment(deployment.number() + 1);
-            tell("release " + deployment.number() + " is deployed");
+            log("deploying release " + deployment.number());
         }
     }
 
@@ -237,15 +239,19 @@ final class RegionWorld {
         return ControlSetting.of(Optional.ofNullable(controls.get(region)));
     }
 
-    /** As the service does: checked and made in one transaction. */
-    private boolean turn(RegionId region, ControlSetting setting, String by) {
+    /** Validates and applies the change in one transaction, as the service does. */
+    private boolean setControl(RegionId region, ControlSetting setting, String by) {
         if (control(region).equals(setting)) {
             return true;
         }
         boolean servedBefore = isServed();
-        ControlSnapshot snapshot = new ControlSnapshot(
-                now, List.copyOf(regions.keySet()), List.copyOf(controls.values()), List.of(), List.of(members()));
-        if (!SafetyDecider.objections(snapshot, Map.of(RoutingControlId.of(region), setting.state()))
+        RoutingControlSnapshot snapshot = new RoutingControlSnapshot(
+                now,
+                List.copyOf(regions.keySet()),
+                List.copyOf(controls.values()),
+                List.of(),
+                List.of(clusterSnapshot()));
+        if (!SafetyDecider.findViolations(snapshot, Map.of(RoutingControlId.of(region), setting.state()))
                 .isEmpty()) {
             return false;
         }
@@ -260,18 +266,19 @@ final class RegionWorld {
                         by,
                         Optional.empty(),
                         Revision.NONE));
-        tell(by + " turned " + region + " " + setting);
+        log(by + " set " + region + " to " + setting);
         require(regions.keySet().stream().anyMatch(any -> control(any).state() == ControlState.ON), "no region is on");
-        require(!servedBefore || isServed(), "the last that served was turned off");
+        require(!servedBefore || isServed(), "the last serving region was turned off");
         return true;
     }
 
     private boolean isServed() {
         return regions.values().stream()
-                .anyMatch(region -> region.ready() > 0 && control(region.id).state() == ControlState.ON);
+                .anyMatch(
+                        region -> region.readyCount() > 0 && control(region.id).state() == ControlState.ON);
     }
 
-    private ClusterState.Members members() {
+    private ClusterState.ClusterSnapshot clusterSnapshot() {
         List<Node> nodes = new ArrayList<>();
         List<NodeHealth> health = new ArrayList<>();
         regions.values()
@@ -290,14 +297,14 @@ final class RegionWorld {
                             Optional.of(0L),
                             Revision.NONE));
                     health.add(new NodeHealth(
-                            replica.node(), status, Optional.of(status), 0, now, "as it is", Revision.NONE));
+                            replica.node(), status, Optional.of(status), 0, now, "simulated", Revision.NONE));
                 }));
         Set<RegionId> off = regions.keySet().stream()
                 .filter(region -> control(region).state() == ControlState.OFF)
                 .collect(Collectors.toSet());
-        return ClusterState.Members.of(
+        return ClusterState.ClusterSnapshot.of(
                         new Cluster(SHOP, ClusterSettings.DEFAULT, Revision.NONE), nodes, health, Optional.empty())
-                .withOff(off);
+                .withDisabledRegions(off);
     }
 
     private void tick() {
@@ -311,14 +318,14 @@ final class RegionWorld {
                         rates.getOrDefault(region.id, 0.0),
                         control(region.id).equals(ControlSetting.on(100)) && region.lostFor == 0));
         deploy();
-        regions.keySet().forEach(region -> lookAfter(region, rates));
+        regions.keySet().forEach(region -> reconcileEvacuation(region, rates));
     }
 
-    /** Gateways lead users where somebody serves; empty when nobody does. */
+    /** Returns the request rate that gateways route to each serving region; empty if no region is serving. */
     private Map<RegionId, Double> rates() {
         Map<RegionId, Double> weights = new HashMap<>();
         regions.values().stream()
-                .filter(region -> region.ready() > 0 && control(region.id).state() == ControlState.ON)
+                .filter(region -> region.readyCount() > 0 && control(region.id).state() == ControlState.ON)
                 .forEach(region -> weights.put(region.id, control(region.id).share() / 100.0));
         double all = weights.values().stream().mapToDouble(Double::doubleValue).sum();
         weights.replaceAll((_, weight) -> load * weight / all);
@@ -326,41 +333,44 @@ final class RegionWorld {
     }
 
     private void deploy() {
-        Map<RegionId, DeploymentSnapshot.InRegion> seen = new HashMap<>();
-        regions.forEach((id, region) -> seen.put(
-                id, new DeploymentSnapshot.InRegion(region.nodes, List.copyOf(region.replicas.values()), Map.of())));
-        DeploymentDecider.Decision decision = DeploymentDecider.decide(new DeploymentSnapshot(now, deployment, seen));
+        Map<RegionId, DeploymentSnapshot.RegionState> observed = new HashMap<>();
+        regions.forEach((id, region) -> observed.put(
+                id, new DeploymentSnapshot.RegionState(region.nodes, List.copyOf(region.replicas.values()), Map.of())));
+        DeploymentDecider.Decision decision =
+                DeploymentDecider.decide(new DeploymentSnapshot(now, deployment, observed));
         Set<RegionId> done = regions.keySet().stream()
                 .filter(region -> !isDone(deployment, region) && isDone(decision.next(), region))
                 .collect(Collectors.toSet());
         deployment = decision.next();
         regions.values().forEach(region -> {
-            int before = region.ready();
+            int before = region.readyCount();
             boolean removesReady = decision.remove().stream()
                     .map(region.replicas::get)
                     .filter(Objects::nonNull)
                     .anyMatch(Replica::isReady);
             decision.remove().forEach(region.replicas::remove);
             require(
-                    !removesReady || region.ready() >= region.nodes,
-                    "%d of %d serve in %s, and there were %d"
-                            .formatted(region.ready(), region.nodes, region.id, before));
+                    !removesReady || region.readyCount() >= region.nodes,
+                    "only %d of %d instances are ready in %s (previously %d)"
+                            .formatted(region.readyCount(), region.nodes, region.id, before));
             require(
-                    region.ready() > 0 || region.nodes == 0 || !done.contains(region.id),
-                    "nobody serves what is done in " + region.id);
-            if (region.ready() > 0 && hasArrived(region.id)) {
-                served.add(deployment.number());
+                    region.readyCount() > 0 || region.nodes == 0 || !done.contains(region.id),
+                    "the rollout completed without a ready instance in " + region.id);
+            if (region.readyCount() > 0 && hasAllTraffic(region.id)) {
+                servedReleases.add(deployment.number());
             }
         });
-        require(done.isEmpty() || served.contains(deployment.number()), "no region has served what is done in " + done);
-        decision.make()
+        require(
+                done.isEmpty() || servedReleases.contains(deployment.number()),
+                "the release has never served traffic, but its rollout completed in " + done);
+        decision.create()
                 .forEach((id, counts) -> counts.forEach((release, count) -> IntStream.range(0, count)
-                        .forEach(_ -> make(Objects.requireNonNull(regions.get(id)), release))));
+                        .forEach(_ -> createInstance(Objects.requireNonNull(regions.get(id)), release))));
     }
 
-    private boolean hasArrived(RegionId region) {
+    private boolean hasAllTraffic(RegionId region) {
         return Optional.ofNullable(deployment.regions().get(region))
-                .filter(Rollout::hasArrived)
+                .filter(Rollout::hasAllTraffic)
                 .isPresent();
     }
 
@@ -376,28 +386,29 @@ final class RegionWorld {
                 region.nodes,
                 region.lostFor == 0 ? 0 : region.nodes,
                 region.lostFor > FAILED_AFTER
-                        ? Optional.of(new RegionHealth.Failure("it is lost", Optional.empty()))
+                        ? Optional.of(new RegionHealth.Failure("region lost", Optional.empty()))
                         : Optional.empty(),
-                Answers.NONE);
+                RegionResponseRates.NONE);
     }
 
-    private boolean hasFitRegionBesides(RegionId region) {
+    private boolean hasOtherHealthyRegion(RegionId region) {
         return regions.values().stream()
                 .anyMatch(other -> !other.id.equals(region)
                         && other.lostFor == 0
-                        && other.ready() > 0
+                        && other.readyCount() > 0
                         && control(other.id).state() == ControlState.ON);
     }
 
-    private void lookAfter(RegionId id, Map<RegionId, Double> rates) {
+    private void reconcileEvacuation(RegionId id, Map<RegionId, Double> rates) {
         SimulatedRegion region = Objects.requireNonNull(regions.get(id));
         RegionHealth health = health(region);
         Evacuation running = evacuations.get(id);
         if (running == null || running.hasEnded()) {
-            boolean failed =
-                    !health.isFit() && hasFitRegionBesides(id) && control(id).state() == ControlState.ON;
-            if (failed && turn(id, ControlSetting.OFF, "the region's failure")) {
-                evacuations.put(id, evacuation(id, Evacuation.Cause.FAILURE, Evacuation.Phase.AWAY));
+            boolean failed = !health.isHealthy()
+                    && hasOtherHealthyRegion(id)
+                    && control(id).state() == ControlState.ON;
+            if (failed && setControl(id, ControlSetting.OFF, "region failover")) {
+                evacuations.put(id, evacuation(id, Evacuation.Cause.FAILURE, Evacuation.Phase.EVACUATED));
             }
             return;
         }
@@ -407,39 +418,39 @@ final class RegionWorld {
                         other.id,
                         new RegionLoads.Load(
                                 rates.getOrDefault(other.id, 0.0),
-                                other.ready(),
-                                OptionalDouble.of(150.0 * other.ready()))));
+                                other.readyCount(),
+                                OptionalDouble.of(150.0 * other.readyCount()))));
         EvacuationDecider.Decision decision = EvacuationDecider.decide(new EvacuationSnapshot(
                 now,
                 running,
                 control(id),
                 health,
-                hasFitRegionBesides(id),
+                hasOtherHealthyRegion(id),
                 new RegionLoads(Map.of(SHOP, loads), true),
-                lacking(running),
+                underprovisionedClusters(running),
                 List.of()));
-        if (decision.control().isEmpty() || turn(id, decision.control().get(), "the evacuation")) {
+        if (decision.control().isEmpty() || setControl(id, decision.control().get(), "evacuation")) {
             evacuations.put(id, decision.next());
         }
     }
 
-    /** The application, while regions that are to get traffic don't have all its instances. */
-    private List<ClusterId> lacking(Evacuation running) {
+    /** Returns the application if a region that is to receive traffic lacks ready instances. */
+    private List<ClusterId> underprovisionedClusters(Evacuation running) {
         boolean lacksSome = regions.values().stream()
-                .filter(region -> region.id.equals(running.region()) != running.leaves())
-                .anyMatch(region -> region.ready() < region.nodes);
+                .filter(region -> region.id.equals(running.region()) != running.draining())
+                .anyMatch(region -> region.readyCount() < region.nodes);
         return lacksSome ? List.of(SHOP) : List.of();
     }
 
-    /** Nothing fails any more, and operators bring back what they have turned off. */
+    /** Stops all faults, and lets operators turn on all regions that they turned off. */
     void settle(int seconds) {
-        load = USUAL;
+        load = BASE_LOAD;
         regions.values().forEach(region -> region.lostFor = 0);
         for (int i = 0; i < seconds; i++) {
             if (i == seconds / 2) {
-                deployAnother();
+                deployNextRelease();
             }
-            evacuations.replaceAll((_, running) -> EvacuationAction.RETURN
+            evacuations.replaceAll((_, running) -> EvacuationAction.FAILBACK
                     .apply(running, "back", now)
                     .or(() -> EvacuationAction.ABORT.apply(running, "back", now))
                     .orElse(running));
@@ -447,29 +458,29 @@ final class RegionWorld {
                     .filter(region -> Optional.ofNullable(evacuations.get(region))
                             .filter(running -> !running.hasEnded())
                             .isEmpty())
-                    .forEach(region -> turn(region, ControlSetting.on(100), "somebody"));
+                    .forEach(region -> setControl(region, ControlSetting.on(100), "operator"));
             tick();
         }
-        require(deployment.state().isFinal(), "the deployment never ends: " + deployment);
+        require(deployment.state().isFinal(), "the deployment did not finish: " + deployment);
         regions.values().forEach(region -> {
-            require(control(region.id).equals(ControlSetting.on(100)), region.id + " is not back");
+            require(control(region.id).equals(ControlSetting.on(100)), region.id + " did not return to full traffic");
             require(
-                    region.ready() >= region.nodes,
-                    "too few serve in %s, where %d should: %s"
+                    region.readyCount() >= region.nodes,
+                    "too few ready instances in %s (expected %d): %s"
                             .formatted(region.id, region.nodes, region.replicas.values()));
         });
     }
 
-    private void tell(String what) {
-        story.addLast(now.getEpochSecond() + " s: " + what);
-        if (story.size() > 30) {
-            story.removeFirst();
+    private void log(String message) {
+        trace.addLast(now.getEpochSecond() + " s: " + message);
+        if (trace.size() > 30) {
+            trace.removeFirst();
         }
     }
 
-    private void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new AssertionError(otherwise + "\n" + String.join("\n", story));
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new AssertionError(message + "\n" + String.join("\n", trace));
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.rollout.Replica;
 import dev.holdfast.region.scaling.ScalingDecider;
-import dev.holdfast.region.scaling.ScalingSituation;
+import dev.holdfast.region.scaling.ScalingInputs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** One region: its instances start, serve, fail and end as they are told, and their number follows the load. */
+/** A simulated region whose instances start, serve, fail and terminate on demand, and are autoscaled. */
 final class SimulatedRegion {
 
-    /** Requests a second that each instance is meant for. */
+    /** The target requests per second of each instance. */
     static final int NODE_RATE = 100;
 
-    /** Instances of a region that serves when everything begins. */
+    /** The initial number of instances in a serving region. */
     static final int NODES = 3;
 
     static final Scaling SCALING =
             new Scaling(2, 20, Optional.of(NODE_RATE), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
 
-    /** Of an instance, from its making until it is ready. */
+    /** The time from the creation of an instance until it is ready. */
     private static final int START_SECONDS = 5;
 
     final RegionId id;
@@ -35,8 +35,8 @@ final class SimulatedRegion {
     private final ScalingDecider scaler = new ScalingDecider();
     private Instant scaledAt = Instant.EPOCH;
     int nodes;
-    int changes;
-    /** Seconds since it was lost; 0 while it isn't. */
+    int scalingChanges;
+    /** Seconds since the region failed; 0 while it is healthy. */
     int lostFor;
 
     SimulatedRegion(RegionId id, int nodes) {
@@ -49,53 +49,53 @@ final class SimulatedRegion {
         List.copyOf(replicas.values()).forEach(replica -> {
             boolean starts = lostFor == 0 && replica.condition() == Replica.Condition.UNREADY;
             if (starts && readyIn.merge(replica.node(), -1, Integer::sum) <= 0) {
-                condition(replica, Replica.Condition.READY);
+                setCondition(replica, Replica.Condition.READY);
             }
         });
     }
 
-    void condition(Replica replica, Replica.Condition condition) {
+    void setCondition(Replica replica, Replica.Condition condition) {
         replicas.put(replica.node(), new Replica(replica.node(), replica.release(), condition, replica.since()));
         readyIn.put(replica.node(), START_SECONDS);
     }
 
-    void make(NodeId node, long release, Instant now) {
+    void createInstance(NodeId node, long release, Instant now) {
         replicas.put(node, new Replica(node, release, Replica.Condition.UNREADY, now));
         readyIn.put(node, START_SECONDS);
     }
 
-    void lose() {
+    void fail() {
         lostFor = 1;
-        List.copyOf(replicas.values()).forEach(replica -> condition(replica, Replica.Condition.UNREADY));
+        List.copyOf(replicas.values()).forEach(replica -> setCondition(replica, Replica.Condition.UNREADY));
     }
 
-    void scale(Instant now, double rate, boolean receives) {
+    void scale(Instant now, double rate, boolean receivesTraffic) {
         if (nodes == 0) {
-            // It isn't to run anything, whatever the load.
+            // The region is configured to run no instances, regardless of load.
             return;
         }
         int next = scaler.decide(
                         SCALING,
-                        new ScalingSituation(
+                        new ScalingInputs(
                                 now,
                                 nodes,
-                                ready(),
+                                readyCount(),
                                 scaledAt,
                                 rate,
                                 true,
                                 1,
                                 Duration.ZERO,
                                 OptionalDouble.empty(),
-                                receives))
+                                receivesTraffic))
                 .nodes();
         if (next != nodes) {
             nodes = next;
             scaledAt = now;
-            changes++;
+            scalingChanges++;
         }
     }
 
-    int ready() {
+    int readyCount() {
         return Math.toIntExact(
                 replicas.values().stream().filter(Replica::isReady).count());
     }

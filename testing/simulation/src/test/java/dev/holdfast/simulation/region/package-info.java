@@ -1,4 +1,4 @@
-/** Regions with an application, users, operators and faults, in simulated time. */
+/** Simulates regions with an application, load, operators and faults, in virtual time. */
 @NullMarked
 package dev.holdfast.simulation.region;
 

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the newest revision, for any number of waiting threads. One thread with one connection of its own listens for
- * notifications, begins with the first who waits, and reads the counter at every poll interval besides, so that a lost
- * notification costs at most that. It reconnects for as long as it is open.
+ * Tracks the latest revision for any number of waiting threads. One thread, started by the first waiter, listens for
+ * notifications on a dedicated connection. It also polls the revision counter, so a lost notification delays a change
+ * by at most one poll interval. The feed reconnects until it is closed.
  */
 final class ChangeFeed implements AutoCloseable {
 
@@ -31,12 +31,12 @@ final class ChangeFeed implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** A connection that has answered no poll for this long may be dead: what it last said is not the newest for sure. */
-    private static final Duration MAX_SILENCE = POLL_INTERVAL.multipliedBy(3);
+    /** A connection without a poll response for this long may be dead, so its last revision may be stale. */
+    private static final Duration LIVENESS_TIMEOUT = POLL_INTERVAL.multipliedBy(3);
 
-    private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
 
-    /** Short: whoever waits for changes has no contact until this is over, also when the store is back. */
+    /** Kept short, because waiters remain disconnected until the backoff ends, even if the store has recovered. */
     private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
     private final ConnectionSource connections;
@@ -47,13 +47,13 @@ final class ChangeFeed implements AutoCloseable {
 
     private boolean started;
     private boolean closed;
-    private Revision newest = Revision.NONE;
-    private boolean inContact;
-    private long contactAt;
-    private long contacts;
+    private Revision latest = Revision.NONE;
+    private boolean connected;
+    private long lastResponseAtNanos;
+    private long connectionCount;
     private @Nullable Exception lastFailure;
 
-    /** Opens connections with a timeout on every answer: how a dead one is noticed. */
+    /** Opens connections with a socket timeout, which is how dead connections are detected. */
     interface ConnectionSource {
         Connection open() throws SQLException;
     }
@@ -64,43 +64,44 @@ final class ChangeFeed implements AutoCloseable {
         this.follower = threads.newThread(this::follow);
     }
 
-    Revision awaitAfter(Revision held, Duration atMost) throws InterruptedException {
+    Revision awaitAfter(Revision known, Duration timeout) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             if (!started) {
                 started = true;
                 follower.start();
             }
-            long remaining = atMost.toNanos();
-            while (!newest.isAfter(held) && remaining > 0 && !closed) {
+            long remaining = timeout.toNanos();
+            while (!latest.isAfter(known) && remaining > 0 && !closed) {
                 remaining = changed.awaitNanos(remaining);
             }
-            if (!newest.isAfter(held)) {
-                requireContact();
+            if (!latest.isAfter(known)) {
+                requireConnected();
             }
-            return newest;
+            return latest;
         } finally {
             lock.unlock();
         }
     }
 
-    /** How often contact was gained. */
-    long contacts() {
+    /** Returns how many times the feed has connected. */
+    long connectionCount() {
         lock.lock();
         try {
-            return contacts;
+            return connectionCount;
         } finally {
             lock.unlock();
         }
     }
 
-    private void requireContact() {
-        boolean silent = nanoClock.getAsLong() - contactAt > MAX_SILENCE.toNanos();
-        if (!inContact || silent || closed) {
+    private void requireConnected() {
+        boolean timedOut = nanoClock.getAsLong() - lastResponseAtNanos > LIVENESS_TIMEOUT.toNanos();
+        if (!connected || timedOut || closed) {
             Exception cause = lastFailure != null
                     ? lastFailure
-                    : new SQLTimeoutException(closed ? "the change feed is closed" : "no answer in time");
-            throw new StoreUnavailableException("the change feed of the cluster-state store has no contact", cause);
+                    : new SQLTimeoutException(
+                            closed ? "the change feed is closed" : "timed out waiting for a response");
+            throw new StoreUnavailableException("the change feed is not connected to the cluster-state store", cause);
         }
     }
 
@@ -117,19 +118,19 @@ final class ChangeFeed implements AutoCloseable {
     }
 
     private void follow() {
-        Duration backoff = FIRST_BACKOFF;
+        Duration backoff = INITIAL_BACKOFF;
         while (isOpen()) {
             boolean reached = false;
             try (Connection connection = connections.open();
                     Statement statement = connection.createStatement()) {
                 statement.execute("LISTEN " + CHANNEL);
-                reachedAt(counter(statement));
+                recordRevision(readRevision(statement));
                 reached = true;
                 listen(connection.unwrap(PGConnection.class), statement);
             } catch (SQLException | RuntimeException e) {
-                lost(e);
+                recordFailure(e);
             }
-            backoff = reached ? FIRST_BACKOFF : min(backoff.multipliedBy(2), MAX_BACKOFF);
+            backoff = reached ? INITIAL_BACKOFF : min(backoff.multipliedBy(2), MAX_BACKOFF);
             pause(backoff);
         }
     }
@@ -139,55 +140,58 @@ final class ChangeFeed implements AutoCloseable {
         while (isOpen()) {
             long untilPoll = POLL_INTERVAL.toNanos() - (nanoClock.getAsLong() - polledAt);
             if (untilPoll <= 0) {
-                reachedAt(counter(statement));
+                recordRevision(readRevision(statement));
                 polledAt = nanoClock.getAsLong();
                 continue;
             }
-            // 0 would mean without a limit.
+            // A timeout of 0 would block indefinitely.
             PGNotification[] notifications =
                     connection.getNotifications(Math.max(1, Math.toIntExact(untilPoll / 1_000_000)));
             if (notifications != null && notifications.length > 0) {
-                // Any role of the database can notify: that something may have changed is all that it is taken for.
-                reachedAt(counter(statement));
+                // Any database role can send a notification, so treat it only as a hint to read the counter.
+                recordRevision(readRevision(statement));
             }
         }
     }
 
-    private static Revision counter(Statement statement) throws SQLException {
+    private static Revision readRevision(Statement statement) throws SQLException {
         try (ResultSet row = statement.executeQuery("SELECT value FROM revision_counter")) {
             row.next();
             return new Revision(row.getLong(1));
         }
     }
 
-    /** Takes the counter as it is: a store restored from a backup has gone back. */
-    private void reachedAt(Revision revision) {
+    /** Accepts the revision even if it is lower, because the store may have been restored from a backup. */
+    private void recordRevision(Revision revision) {
         lock.lock();
         try {
-            if (!inContact) {
-                contacts++;
-                log.info("following the changes of the cluster-state store from revision {}", revision);
+            if (!connected) {
+                connectionCount++;
+                log.info("change feed connected to the cluster-state store at revision {}", revision);
             }
-            inContact = true;
+            connected = true;
             lastFailure = null;
-            contactAt = nanoClock.getAsLong();
-            newest = revision;
+            lastResponseAtNanos = nanoClock.getAsLong();
+            latest = revision;
             changed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private void lost(Exception failure) {
+    private void recordFailure(Exception failure) {
         lock.lock();
         try {
             if (closed) {
                 return;
             }
-            if (inContact || lastFailure == null) {
-                log.warn("lost the changes of the cluster-state store at revision {}; reconnecting", newest, failure);
+            if (connected || lastFailure == null) {
+                log.warn(
+                        "change feed lost its connection to the cluster-state store at revision {}; reconnecting",
+                        latest,
+                        failure);
             }
-            inContact = false;
+            connected = false;
             lastFailure = failure;
         } finally {
             lock.unlock();

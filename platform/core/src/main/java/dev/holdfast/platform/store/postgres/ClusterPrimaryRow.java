@@ -42,22 +42,22 @@ class ClusterPrimaryRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ClusterPrimaryRow() {}
 
-    ClusterPrimaryRow(ClusterPrimary primary) {
-        this.cluster = primary.cluster().value();
-        this.record = Documents.write(primary.record());
-        this.paused = primary.paused().map(Documents::write).orElse(null);
-        this.scheduled = primary.scheduled().map(Documents::write).orElse(null);
-        this.hooks = primary.hooks().equals(HookRuns.NONE) ? null : Documents.write(primary.hooks());
-        this.version = primary.version().value();
+    ClusterPrimaryRow(ClusterPrimary requirePrimary) {
+        this.cluster = requirePrimary.cluster().value();
+        this.record = ColumnCodec.write(requirePrimary.record());
+        this.paused = requirePrimary.paused().map(ColumnCodec::write).orElse(null);
+        this.scheduled = requirePrimary.scheduled().map(ColumnCodec::write).orElse(null);
+        this.hooks = requirePrimary.hooks().equals(HookRuns.NONE) ? null : ColumnCodec.write(requirePrimary.hooks());
+        this.version = requirePrimary.version().value();
     }
 
     ClusterPrimary toPrimary() {
         return new ClusterPrimary(
                 new ClusterId(cluster),
-                Documents.read(record, PrimaryRecord.class),
-                Optional.ofNullable(paused).map(written -> Documents.read(written, ClusterPrimary.Pause.class)),
-                Optional.ofNullable(scheduled).map(written -> Documents.read(written, ScheduledSwitchover.class)),
-                hooks == null ? HookRuns.NONE : Documents.read(hooks, HookRuns.class),
+                ColumnCodec.read(record, PrimaryRecord.class),
+                Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
+                Optional.ofNullable(scheduled).map(json -> ColumnCodec.read(json, ScheduledSwitchover.class)),
+                hooks == null ? HookRuns.NONE : ColumnCodec.read(hooks, HookRuns.class),
                 new Revision(version));
     }
 }

@@ -26,11 +26,11 @@ class ClusterRow {
 
     ClusterRow(Cluster cluster) {
         this.id = cluster.id().value();
-        this.settings = Documents.write(cluster.settings());
+        this.settings = ColumnCodec.write(cluster.settings());
         this.version = cluster.version().value();
     }
 
     Cluster toCluster() {
-        return new Cluster(new ClusterId(id), Documents.read(settings, ClusterSettings.class), new Revision(version));
+        return new Cluster(new ClusterId(id), ColumnCodec.read(settings, ClusterSettings.class), new Revision(version));
     }
 }

@@ -3,7 +3,7 @@ package dev.holdfast.platform.store.postgres;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.SpareWork;
+import dev.holdfast.model.replication.PendingSpareWork;
 import dev.holdfast.model.topology.ClusterId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -45,10 +45,10 @@ class ClusterSparesRow {
     ClusterSparesRow(ClusterSpares spares) {
         this.cluster = spares.cluster().value();
         this.epoch = spares.epoch();
-        this.active = Documents.write(spares.active());
-        this.lacking = spares.lacking();
-        this.paused = spares.paused().map(Documents::write).orElse(null);
-        this.work = spares.work().equals(SpareWork.NONE) ? null : Documents.write(spares.work());
+        this.active = ColumnCodec.write(spares.active());
+        this.lacking = spares.shortfall();
+        this.paused = spares.paused().map(ColumnCodec::write).orElse(null);
+        this.work = spares.pendingWork().equals(PendingSpareWork.NONE) ? null : ColumnCodec.write(spares.pendingWork());
         this.version = spares.version().value();
     }
 
@@ -56,10 +56,10 @@ class ClusterSparesRow {
         return new ClusterSpares(
                 new ClusterId(cluster),
                 epoch,
-                List.of(Documents.read(active, ClusterSpares.Activation[].class)),
+                List.of(ColumnCodec.read(active, ClusterSpares.Activation[].class)),
                 lacking,
-                Optional.ofNullable(paused).map(written -> Documents.read(written, ClusterPrimary.Pause.class)),
-                work == null ? SpareWork.NONE : Documents.read(work, SpareWork.class),
+                Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
+                work == null ? PendingSpareWork.NONE : ColumnCodec.read(work, PendingSpareWork.class),
                 new Revision(version));
     }
 }

@@ -34,7 +34,7 @@ class ClusterTrafficRow {
 
     ClusterTrafficRow(ClusterTraffic traffic) {
         this.cluster = traffic.cluster().value();
-        this.fault = traffic.fault().map(Documents::write).orElse(null);
+        this.fault = traffic.fault().map(ColumnCodec::write).orElse(null);
         this.cachePurged = traffic.cachePurged().value();
         this.version = traffic.version().value();
     }
@@ -42,7 +42,7 @@ class ClusterTrafficRow {
     ClusterTraffic toTraffic() {
         return new ClusterTraffic(
                 new ClusterId(cluster),
-                Optional.ofNullable(fault).map(written -> Documents.read(written, Fault.class)),
+                Optional.ofNullable(fault).map(json -> ColumnCodec.read(json, Fault.class)),
                 new Revision(cachePurged),
                 new Revision(version));
     }

@@ -28,7 +28,7 @@ class JournalRow {
 
     Instant at;
 
-    /** As text: during an upgrade a newer version may journal types that this one doesn't know. */
+    /** Stored as text, because a newer version may record unknown types during an upgrade. */
     String type;
 
     String actor;
@@ -67,7 +67,7 @@ class JournalRow {
         this.cluster = entry.cluster().map(ClusterId::value).orElse(null);
         this.node = entry.node().map(NodeId::value).orElse(null);
         this.message = entry.message();
-        this.evidence = Documents.write(entry.evidence());
+        this.evidence = ColumnCodec.write(entry.evidence());
         this.traceId = event.traceId().orElse(null);
     }
 
@@ -82,7 +82,7 @@ class JournalRow {
                 Optional.ofNullable(cluster).map(ClusterId::new),
                 Optional.ofNullable(node).map(NodeId::new),
                 message,
-                known.isPresent() ? Documents.values(evidence) : withType(Documents.values(evidence)));
+                known.isPresent() ? ColumnCodec.readValues(evidence) : withType(ColumnCodec.readValues(evidence)));
         return new JournalEvent(new Revision(revision), at, Optional.ofNullable(traceId), entry);
     }
 

@@ -47,7 +47,7 @@ class NodeHealthRow {
         this.status = health.status();
         this.decided = health.decided().orElse(null);
         this.incarnation = health.incarnation();
-        this.since = Documents.micros(health.since());
+        this.since = ColumnCodec.truncateToMicros(health.since());
         this.reason = health.reason();
         this.version = health.version().value();
         this.degraded = health.degraded();

@@ -55,7 +55,7 @@ class NodeRow {
 
     @Column(name = "synchronised_in")
     @Nullable
-    Long synchronisedIn;
+    Long synchronizedIn;
 
     long version;
 
@@ -70,14 +70,14 @@ class NodeRow {
         this.host = node.address().host();
         this.port = node.address().port();
         this.weight = node.weight();
-        this.failover = Documents.write(node.failover());
-        this.labels = Documents.write(node.labels());
+        this.failover = ColumnCodec.write(node.failover());
+        this.labels = ColumnCodec.write(node.labels());
         this.adminState = node.adminState();
-        this.synchronisedIn = node.synchronisedIn().orElse(null);
+        this.synchronizedIn = node.synchronizedIn().orElse(null);
         this.version = node.version().value();
     }
 
-    /** The row as a document of its members, for a statement that takes many. */
+    /** Returns the fields as a map, for use in a batch statement. */
     Map<String, Object> columns() {
         Map<String, Object> columns = new HashMap<>();
         columns.put("id", id);
@@ -87,11 +87,11 @@ class NodeRow {
         columns.put("host", host);
         columns.put("port", port);
         columns.put("weight", weight);
-        columns.put("failover", Documents.values(failover));
-        columns.put("labels", Documents.labels(labels));
+        columns.put("failover", ColumnCodec.readValues(failover));
+        columns.put("labels", ColumnCodec.readLabels(labels));
         columns.put("adminState", adminState);
-        if (synchronisedIn != null) {
-            columns.put("synchronisedIn", synchronisedIn);
+        if (synchronizedIn != null) {
+            columns.put("synchronizedIn", synchronizedIn);
         }
         columns.put("version", version);
         return columns;
@@ -105,10 +105,10 @@ class NodeRow {
                 new ZoneId(zone),
                 new Endpoint(host, port),
                 weight,
-                Documents.read(failover, FailoverTraits.class),
-                Documents.labels(labels),
+                ColumnCodec.read(failover, FailoverTraits.class),
+                ColumnCodec.readLabels(labels),
                 adminState,
-                Optional.ofNullable(synchronisedIn),
+                Optional.ofNullable(synchronizedIn),
                 new Revision(version));
     }
 }

@@ -73,11 +73,11 @@ class OperationRow {
         this.cluster = operation.cluster().value();
         this.node = operation.node().map(NodeId::value).orElse(null);
         this.state = operation.state();
-        this.parameters = Documents.write(operation.parameters());
-        this.steps = Documents.write(operation.steps());
+        this.parameters = ColumnCodec.write(operation.parameters());
+        this.steps = ColumnCodec.write(operation.steps());
         this.startedBy = operation.startedBy();
-        this.startedAt = Documents.micros(operation.startedAt());
-        this.endedAt = operation.endedAt().map(Documents::micros).orElse(null);
+        this.startedAt = ColumnCodec.truncateToMicros(operation.startedAt());
+        this.endedAt = operation.endedAt().map(ColumnCodec::truncateToMicros).orElse(null);
         this.outcome = operation.outcome().orElse(null);
         this.version = operation.version().value();
     }
@@ -89,8 +89,8 @@ class OperationRow {
                 new ClusterId(cluster),
                 Optional.ofNullable(node).map(NodeId::new),
                 state,
-                Documents.values(parameters),
-                Documents.steps(steps),
+                ColumnCodec.readValues(parameters),
+                ColumnCodec.readSteps(steps),
                 startedBy,
                 startedAt,
                 Optional.ofNullable(endedAt),
@@ -101,11 +101,11 @@ class OperationRow {
     static Specification<OperationRow> matching(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before) {
         return (row, query, criteria) -> {
-            List<Predicate> wanted = new ArrayList<>();
-            cluster.ifPresent(id -> wanted.add(criteria.equal(row.get("cluster"), id.value())));
-            state.ifPresent(one -> wanted.add(criteria.equal(row.get("state"), one)));
-            before.ifPresent(next -> wanted.add(criteria.lessThan(row.get("version"), next.value())));
-            return criteria.and(wanted);
+            List<Predicate> predicates = new ArrayList<>();
+            cluster.ifPresent(id -> predicates.add(criteria.equal(row.get("cluster"), id.value())));
+            state.ifPresent(one -> predicates.add(criteria.equal(row.get("state"), one)));
+            before.ifPresent(next -> predicates.add(criteria.lessThan(row.get("version"), next.value())));
+            return criteria.and(predicates);
         };
     }
 }

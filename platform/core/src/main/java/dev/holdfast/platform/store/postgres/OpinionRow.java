@@ -47,9 +47,9 @@ class OpinionRow {
         this.key.node = opinion.node().value();
         this.key.observer = opinion.observer().value();
         this.opinion = opinion.opinion();
-        this.since = Documents.micros(opinion.since());
-        this.evidence = Documents.write(opinion.evidence());
-        this.falls = Documents.write(opinion.falls());
+        this.since = ColumnCodec.truncateToMicros(opinion.since());
+        this.evidence = ColumnCodec.write(opinion.evidence());
+        this.falls = ColumnCodec.write(opinion.falls());
         this.failedForMillis = opinion.failedFor().toMillis();
     }
 
@@ -59,8 +59,8 @@ class OpinionRow {
                 new NodeId(key.node),
                 opinion,
                 since,
-                Documents.read(evidence, ProbeResult.class),
-                Documents.instants(falls),
+                ColumnCodec.read(evidence, ProbeResult.class),
+                ColumnCodec.readInstants(falls),
                 Duration.ofMillis(failedForMillis));
     }
 

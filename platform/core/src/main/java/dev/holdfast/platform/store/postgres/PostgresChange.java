@@ -10,7 +10,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.routing.SafetyRuleId;
@@ -22,14 +22,13 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
 import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
-import dev.holdfast.platform.store.RememberedAnswer;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.WorkloadChange;
-import io.micrometer.core.instrument.Counter;
 import java.sql.ResultSet;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -44,71 +43,74 @@ import java.util.function.LongSupplier;
 import org.slf4j.MDC;
 
 /**
- * A change, made under the lock of the revision counter. That lock makes comparing a version and then writing the row a
- * compare-and-set.
+ * A transaction that holds the lock on the revision counter. The lock makes a version check followed by a write an
+ * atomic compare-and-set.
  */
 final class PostgresChange extends PostgresView implements StateChange {
 
-    /** Where Micrometer's tracing keeps the current trace for the logs. */
+    /** The MDC key under which Micrometer Tracing stores the current trace ID. */
     private static final String TRACE_ID = "traceId";
 
-    /** How long a change may hold the lock; shorter than those behind it wait ({@link StoreTransactions}). */
+    /**
+     * The maximum time for which a change may hold the lock; shorter than the lock timeout in
+     * {@link StoreTransactions}.
+     */
     private static final Duration MAX_DURATION = Duration.ofSeconds(3);
 
-    private final StoreRows rows;
+    private final StoreTables tables;
     private final LongSupplier nanoClock;
     private final long lockedAt;
     private final Revision before;
-    private Revision newest;
+    private Revision latest;
 
-    PostgresChange(StoreRows rows, Duration observerTtl, Counter locked, LongSupplier nanoClock) {
-        super(rows, observerTtl, locked);
-        this.rows = rows;
+    PostgresChange(StoreTables tables, Duration observerTtl, RevisionCounter locked, LongSupplier nanoClock) {
+        super(tables, observerTtl, locked);
+        this.tables = tables;
         this.nanoClock = nanoClock;
         this.lockedAt = nanoClock.getAsLong();
         this.before = locked.revision();
-        this.newest = locked.revision();
+        this.latest = locked.revision();
     }
 
-    /** Moves the counter to the revisions recorded and tells those that listen, both at commit. */
+    /** Advances the counter to the last recorded revision and notifies listeners. Both take effect at commit. */
     void finish() {
-        requireInTime();
-        if (newest.isAfter(before)) {
-            rows.jdbc()
+        checkDeadline();
+        if (latest.isAfter(before)) {
+            tables.jdbc()
                     .sql("""
                         WITH moved AS (UPDATE revision_counter SET value = :newest RETURNING value)
                         SELECT pg_notify(:channel, value::text) FROM moved\
                         """)
-                    .param("newest", newest.value())
+                    .param("newest", latest.value())
                     .param("channel", ChangeFeed.CHANNEL)
-                    .query((row, number) -> newest)
+                    .query((row, number) -> latest)
                     .single();
         }
     }
 
     @Override
     public Revision revision() {
-        return newest;
+        return latest;
     }
 
     @Override
     public Revision record(JournalEntry entry) {
-        newest = newest.next();
+        latest = latest.next();
         Optional<String> traceId = Optional.ofNullable(MDC.get(TRACE_ID));
-        write(false, new JournalRow(new JournalEvent(newest, now(), traceId, entry)));
-        return newest;
+        write(false, new JournalRow(new JournalEvent(latest, now(), traceId, entry)));
+        return latest;
     }
 
     @Override
     public Region put(Region region) {
         Optional<Region> stored = region(region.id());
         requireVersion("region " + region.id(), stored.map(Region::version), region.version());
-        Region next = region.withVersion(newest);
+        Region next = region.withVersion(latest);
         write(stored.isPresent(), new RegionRow(next));
         List<ZoneId> storedZones = stored.map(Region::zones).orElse(List.of());
         storedZones.stream()
                 .filter(zone -> !next.zones().contains(zone))
-                .forEach(zone -> rows.jdbc()
+                .forEach(zone -> tables.jdbc()
                         .sql("DELETE FROM zone WHERE region_id = :region AND id = :zone")
                         .param("region", next.id().value())
                         .param("zone", zone.value())
@@ -130,7 +132,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public Cluster put(Cluster cluster) {
         Optional<Cluster> stored = cluster(cluster.id());
         requireVersion("cluster " + cluster.id(), stored.map(Cluster::version), cluster.version());
-        ClusterRow row = new ClusterRow(cluster.withVersion(newest));
+        ClusterRow row = new ClusterRow(cluster.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toCluster();
     }
@@ -145,7 +147,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public Node put(Node node) {
         Optional<Node> stored = node(node.id());
         requireVersion("node " + node.id(), stored.map(Node::version), node.version());
-        NodeRow row = new NodeRow(node.withVersion(newest));
+        NodeRow row = new NodeRow(node.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toNode();
     }
@@ -159,19 +161,19 @@ final class PostgresChange extends PostgresView implements StateChange {
                     "node " + node.id(),
                     Optional.ofNullable(stored.get(node.id().value())),
                     node.version());
-            next.add(new NodeRow(node.withVersion(newest)));
+            next.add(new NodeRow(node.withVersion(latest)));
         }
-        requireInTime();
-        // One statement for all: row by row, the largest cluster would hold the lock for seconds.
-        rows.jdbc()
+        checkDeadline();
+        // Use a single statement: writing the largest cluster row by row would hold the lock for seconds.
+        tables.jdbc()
                 .sql("""
                     INSERT INTO node (id, cluster_id, region_id, zone_id, host, port, weight, failover, labels,
                         admin_state, synchronised_in, version)
                     SELECT id, cluster, region, zone, host, port, weight, failover, labels,
-                        "adminState", "synchronisedIn", version
+                        "adminState", "synchronizedIn", version
                     FROM jsonb_to_recordset(CAST(:rows AS jsonb)) AS given (id text, cluster text, region text,
                         zone text, host text, port integer, weight integer, failover jsonb, labels jsonb,
-                        "adminState" text, "synchronisedIn" bigint, version bigint)
+                        "adminState" text, "synchronizedIn" bigint, version bigint)
                     ON CONFLICT (id) DO UPDATE SET cluster_id = excluded.cluster_id,
                         region_id = excluded.region_id, zone_id = excluded.zone_id, host = excluded.host,
                         port = excluded.port, weight = excluded.weight, failover = excluded.failover,
@@ -180,15 +182,15 @@ final class PostgresChange extends PostgresView implements StateChange {
                     """)
                 .param(
                         "rows",
-                        Documents.write(next.stream().map(NodeRow::columns).toList()))
+                        ColumnCodec.write(next.stream().map(NodeRow::columns).toList()))
                 .update();
-        rows.entities().clear();
+        tables.entities().clear();
         return next.stream().map(NodeRow::toNode).toList();
     }
 
     private Map<String, Revision> versions(List<NodeId> nodes) {
         Map<String, Revision> versions = new HashMap<>();
-        rows.jdbc()
+        tables.jdbc()
                 .sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
                 .param("ids", values(nodes))
                 .query((ResultSet row) -> {
@@ -206,13 +208,13 @@ final class PostgresChange extends PostgresView implements StateChange {
     @Override
     public void deleteNodes(Collection<NodeId> nodes) {
         requireRecorded();
-        requireInTime();
+        checkDeadline();
         if (!nodes.isEmpty()) {
-            rows.jdbc()
+            tables.jdbc()
                     .sql("DELETE FROM node WHERE id = ANY(:ids)")
                     .param("ids", values(nodes))
                     .update();
-            rows.entities().clear();
+            tables.entities().clear();
         }
     }
 
@@ -220,16 +222,19 @@ final class PostgresChange extends PostgresView implements StateChange {
     public NodeHealth put(NodeHealth health) {
         Optional<NodeHealth> stored = health(health.node());
         requireVersion("health of " + health.node(), stored.map(NodeHealth::version), health.version());
-        NodeHealthRow row = new NodeHealthRow(health.withVersion(newest));
+        NodeHealthRow row = new NodeHealthRow(health.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toHealth();
     }
 
     @Override
-    public ClusterPrimary put(ClusterPrimary primary) {
-        Optional<ClusterPrimary> stored = primary(primary.cluster());
-        requireVersion("primary of " + primary.cluster(), stored.map(ClusterPrimary::version), primary.version());
-        ClusterPrimaryRow row = new ClusterPrimaryRow(primary.withVersion(newest));
+    public ClusterPrimary put(ClusterPrimary requirePrimary) {
+        Optional<ClusterPrimary> stored = primary(requirePrimary.cluster());
+        requireVersion(
+                "primary of " + requirePrimary.cluster(),
+                stored.map(ClusterPrimary::version),
+                requirePrimary.version());
+        ClusterPrimaryRow row = new ClusterPrimaryRow(requirePrimary.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toPrimary();
     }
@@ -238,7 +243,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public ClusterSpares put(ClusterSpares spares) {
         Optional<ClusterSpares> stored = spares(spares.cluster());
         requireVersion("spares of " + spares.cluster(), stored.map(ClusterSpares::version), spares.version());
-        ClusterSparesRow row = new ClusterSparesRow(spares.withVersion(newest));
+        ClusterSparesRow row = new ClusterSparesRow(spares.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toSpares();
     }
@@ -247,41 +252,41 @@ final class PostgresChange extends PostgresView implements StateChange {
     public ClusterTraffic put(ClusterTraffic traffic) {
         Optional<ClusterTraffic> stored = traffic(traffic.cluster());
         requireVersion("traffic of " + traffic.cluster(), stored.map(ClusterTraffic::version), traffic.version());
-        ClusterTrafficRow row = new ClusterTrafficRow(traffic.withVersion(newest));
+        ClusterTrafficRow row = new ClusterTrafficRow(traffic.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toTraffic();
     }
 
     @Override
-    public PauseEverywhere put(PauseEverywhere pause) {
-        requireVersion("the pause everywhere", pauseEverywhere().map(PauseEverywhere::version), pause.version());
-        requireInTime();
-        PauseEverywhere next = pause.withVersion(newest);
-        rows.jdbc()
+    public GlobalPause put(GlobalPause pause) {
+        requireVersion("global pause", globalPause().map(GlobalPause::version), pause.version());
+        checkDeadline();
+        GlobalPause next = pause.withVersion(latest);
+        tables.jdbc()
                 .sql("""
                     INSERT INTO failover_pause (pause, version) VALUES (CAST(:pause AS jsonb), :version)
                     ON CONFLICT (one) DO UPDATE SET pause = excluded.pause, version = excluded.version\
                     """)
-                .param("pause", Documents.write(next.pause()))
+                .param("pause", ColumnCodec.write(next.pause()))
                 .param("version", next.version().value())
                 .update();
         return next;
     }
 
     @Override
-    public void resumeEverywhere() {
+    public void deleteGlobalPause() {
         requireRecorded();
-        requireInTime();
-        rows.jdbc().sql("DELETE FROM failover_pause").update();
+        checkDeadline();
+        tables.jdbc().sql("DELETE FROM failover_pause").update();
     }
 
     @Override
     public RoutingControl put(RoutingControl control) {
         requireVersion(
                 "routing control " + control.id(), versionIn("routing_control", control.id()), control.version());
-        requireInTime();
-        RoutingControl next = control.withVersion(newest);
-        rows.jdbc()
+        checkDeadline();
+        RoutingControl next = control.withVersion(latest);
+        tables.jdbc()
                 .sql("""
                     INSERT INTO routing_control (id, region_id, cluster_id, control, version)
                     VALUES (:id, :region, :cluster, CAST(:control AS jsonb), :version)
@@ -290,7 +295,7 @@ final class PostgresChange extends PostgresView implements StateChange {
                 .param("id", next.id().value())
                 .param("region", next.id().region().value())
                 .param("cluster", next.id().cluster().map(ClusterId::value).orElse(null))
-                .param("control", Documents.write(next))
+                .param("control", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -299,15 +304,15 @@ final class PostgresChange extends PostgresView implements StateChange {
     @Override
     public SafetyRule put(SafetyRule rule) {
         requireVersion("safety rule " + rule.id(), versionIn("safety_rule", rule.id()), rule.version());
-        requireInTime();
-        SafetyRule next = rule.withVersion(newest);
-        rows.jdbc()
+        checkDeadline();
+        SafetyRule next = rule.withVersion(latest);
+        tables.jdbc()
                 .sql("""
                     INSERT INTO safety_rule (id, rule, version) VALUES (:id, CAST(:rule AS jsonb), :version)
                     ON CONFLICT (id) DO UPDATE SET rule = excluded.rule, version = excluded.version\
                     """)
                 .param("id", next.id().value())
-                .param("rule", Documents.write(next))
+                .param("rule", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -315,7 +320,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public Evacuation put(Evacuation evacuation) {
-        Optional<Revision> stored = rows.jdbc()
+        Optional<Revision> stored = tables.jdbc()
                 .sql("SELECT version FROM evacuation WHERE region_id = :region AND number = :number")
                 .param("region", evacuation.region().value())
                 .param("number", evacuation.number())
@@ -323,9 +328,9 @@ final class PostgresChange extends PostgresView implements StateChange {
                 .optional()
                 .map(Revision::new);
         requireVersion("evacuation " + evacuation.id(), stored, evacuation.version());
-        requireInTime();
-        Evacuation next = evacuation.withVersion(newest);
-        rows.jdbc()
+        checkDeadline();
+        Evacuation next = evacuation.withVersion(latest);
+        tables.jdbc()
                 .sql("""
                     INSERT INTO evacuation (region_id, number, evacuation, version)
                     VALUES (:region, :number, CAST(:evacuation AS jsonb), :version)
@@ -334,15 +339,19 @@ final class PostgresChange extends PostgresView implements StateChange {
                     """)
                 .param("region", next.region().value())
                 .param("number", next.number())
-                .param("evacuation", Documents.write(next))
+                .param("evacuation", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
     }
 
-    /** @param id whose text is the key of the table */
+    /**
+     * Returns the stored version of a row.
+     *
+     * @param id its string form is the primary key
+     */
     private Optional<Revision> versionIn(String table, Object id) {
-        return rows.jdbc()
+        return tables.jdbc()
                 .sql("SELECT version FROM " + table + " WHERE id = :id")
                 .param("id", id.toString())
                 .query(Long.class)
@@ -358,18 +367,18 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public WorkloadChange workloads() {
-        return new PostgresWorkloadChange(rows.jdbc(), new PostgresWorkloadChange.Guard() {
+        return new PostgresWorkloadChange(tables.jdbc(), new PostgresWorkloadChange.WriteValidator() {
             @Override
-            public Revision next(String what, Optional<Revision> stored, Revision given) {
-                requireVersion(what, stored, given);
-                requireInTime();
-                return newest;
+            public Revision nextVersion(String resource, Optional<Revision> stored, Revision given) {
+                requireVersion(resource, stored, given);
+                checkDeadline();
+                return latest;
             }
 
             @Override
             public void requireDeletable() {
                 requireRecorded();
-                requireInTime();
+                checkDeadline();
             }
         });
     }
@@ -378,7 +387,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public Operation put(Operation operation) {
         Optional<Operation> stored = operation(operation.id());
         requireVersion("operation " + operation.id(), stored.map(Operation::version), operation.version());
-        OperationRow row = new OperationRow(operation.withVersion(newest));
+        OperationRow row = new OperationRow(operation.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toOperation();
     }
@@ -389,7 +398,7 @@ final class PostgresChange extends PostgresView implements StateChange {
                 .anyMatch(stored -> stored.observer().equals(opinion.observer()));
         OpinionRow row = new OpinionRow(opinion);
         write(known, row);
-        rows.jdbc()
+        tables.jdbc()
                 .sql("""
                     INSERT INTO observation (node_id, observer_id, opinion, since, evidence, recorded_at)
                     VALUES (:node, :observer, :opinion, :since, CAST(:evidence AS jsonb), :now)\
@@ -405,7 +414,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void withdrawOpinion(ObserverId observer, NodeId node) {
-        rows.jdbc()
+        tables.jdbc()
                 .sql("DELETE FROM opinion WHERE observer_id = :observer AND node_id = :node")
                 .param("observer", observer.value())
                 .param("node", node.value())
@@ -414,7 +423,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public void markIsolated(ObserverId observer, boolean isolated) {
-        rows.jdbc()
+        tables.jdbc()
                 .sql(
                         isolated
                                 ? "INSERT INTO observer_isolation (observer_id) VALUES (:id) ON CONFLICT DO NOTHING"
@@ -424,13 +433,13 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public void forget(ObserverId observer) {
+    public void deleteObserver(ObserverId observer) {
         delete("DELETE FROM observer WHERE id = :id", observer.value());
     }
 
     @Override
-    public void remember(RememberedAnswer answer) {
-        rows.jdbc()
+    public void putIdempotencyRecord(IdempotencyRecord response) {
+        tables.jdbc()
                 .sql("""
                     INSERT INTO remembered_answer (service, key, request_digest, status, headers, body, at)
                     VALUES (:service, :key, :requestDigest, :status, :headers, :body, :at)
@@ -438,29 +447,33 @@ final class PostgresChange extends PostgresView implements StateChange {
                         status = excluded.status, headers = excluded.headers, body = excluded.body,
                         at = excluded.at\
                     """)
-                .param("service", answer.service())
-                .param("key", answer.key())
-                .param("requestDigest", answer.requestDigest())
-                .param("status", answer.status())
-                .param("headers", answer.headers())
-                .param("body", answer.body())
-                .param("at", Documents.micros(answer.at()).atOffset(ZoneOffset.UTC))
+                .param("service", response.service())
+                .param("key", response.key())
+                .param("requestDigest", response.requestDigest())
+                .param("status", response.status())
+                .param("headers", response.headers())
+                .param("body", response.body())
+                .param("at", ColumnCodec.truncateToMicros(response.at()).atOffset(ZoneOffset.UTC))
                 .update();
     }
 
     @Override
     public void advanceCursor(String consumer, Revision to) {
-        rows.jdbc().sql("""
+        tables.jdbc()
+                .sql("""
             INSERT INTO journal_cursor (consumer, revision) VALUES (:consumer, :to)
             ON CONFLICT (consumer)
             DO UPDATE SET revision = greatest(journal_cursor.revision, excluded.revision)\
-            """).param("consumer", consumer).param("to", to.value()).update();
+            """)
+                .param("consumer", consumer)
+                .param("to", to.value())
+                .update();
     }
 
     @Override
     public void requireLease(Lease lease) {
-        // The lock keeps the next holder from being granted the lease before this change is committed.
-        boolean newestGranted = rows.jdbc()
+        // The row lock prevents the lease from being granted to another holder before this change commits.
+        boolean isLatestGrant = tables.jdbc()
                 .sql("""
                     SELECT true FROM lease
                     WHERE name = :name AND holder = :holder AND fencing_token = :token FOR KEY SHARE\
@@ -471,50 +484,53 @@ final class PostgresChange extends PostgresView implements StateChange {
                 .query(Boolean.class)
                 .optional()
                 .isPresent();
-        if (!newestGranted) {
-            throw new LeaseLostException("lease " + lease.name() + " with token " + lease.fencingToken() + " of "
-                    + lease.holder() + " is not the newest one granted");
+        if (!isLatestGrant) {
+            throw new LeaseLostException("lease " + lease.name() + " (holder " + lease.holder() + ", token "
+                    + lease.fencingToken() + ") is no longer the latest grant");
         }
     }
 
-    private void requireVersion(String what, Optional<Revision> stored, Revision given) {
+    private void requireVersion(String resource, Optional<Revision> stored, Revision given) {
         requireRecorded();
         Revision version = stored.orElse(Revision.NONE);
         if (!version.equals(given)) {
-            throw new StaleVersionException(what + " is at version " + version + ", not " + given);
+            throw new StaleVersionException(resource + " is at version " + version + " (expected " + given + ")");
         }
     }
 
-    /** Every other change waits for this one, and none of them for longer than its own limit. */
-    private void requireInTime() {
+    /** Aborts a change that runs too long, because all other changes wait for it and would time out. */
+    private void checkDeadline() {
         if (nanoClock.getAsLong() - lockedAt > MAX_DURATION.toNanos()) {
             throw new StoreUnavailableException(
-                    "the change took longer than " + MAX_DURATION.toSeconds() + " s and was given up",
-                    new SQLTimeoutException("others wait for the lock of changes"));
+                    "the change took longer than " + MAX_DURATION.toSeconds() + " s and was aborted",
+                    new SQLTimeoutException("other changes are waiting for the revision lock"));
         }
     }
 
     private void requireRecorded() {
-        if (!newest.isAfter(before)) {
-            throw new IllegalStateException("record the event that explains the change first");
+        if (!latest.isAfter(before)) {
+            throw new IllegalStateException("record a journal event before modifying the state");
         }
     }
 
-    /** Writes at once, so that what breaks a rule fails here, and forgets what was read, so that reads see it. */
+    /**
+     * Flushes immediately so that constraint violations fail here, and clears the persistence context so that reads see
+     * the write.
+     */
     private void write(boolean isStored, Object row) {
-        requireInTime();
+        checkDeadline();
         if (isStored) {
-            rows.entities().merge(row);
+            tables.entities().merge(row);
         } else {
-            rows.entities().persist(row);
+            tables.entities().persist(row);
         }
-        rows.entities().flush();
-        rows.entities().clear();
+        tables.entities().flush();
+        tables.entities().clear();
     }
 
     private void delete(String sql, String id) {
-        requireInTime();
-        rows.jdbc().sql(sql).param("id", id).update();
-        rows.entities().clear();
+        checkDeadline();
+        tables.jdbc().sql(sql).param("id", id).update();
+        tables.entities().clear();
     }
 }

@@ -8,23 +8,26 @@ import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** The store on PostgreSQL: the state, its journal and the revision change in one transaction, which notifies the feed. */
+/**
+ * The PostgreSQL implementation of the store. One transaction updates the state, the journal and the revision, and
+ * notifies the change feed.
+ */
 final class PostgresClusterStateStore implements ClusterStateStore {
 
     private final StoreTransactions transactions;
-    private final StoreRows rows;
+    private final StoreTables tables;
     private final ChangeFeed feed;
     private final Duration observerTtl;
     private final LongSupplier nanoClock;
 
     PostgresClusterStateStore(
             StoreTransactions transactions,
-            StoreRows rows,
+            StoreTables tables,
             ChangeFeed feed,
             Duration observerTtl,
             LongSupplier nanoClock) {
         this.transactions = transactions;
-        this.rows = rows;
+        this.tables = tables;
         this.feed = feed;
         this.observerTtl = observerTtl;
         this.nanoClock = nanoClock;
@@ -33,7 +36,7 @@ final class PostgresClusterStateStore implements ClusterStateStore {
     @Override
     public <T> T read(Function<? super StateView, ? extends T> query) {
         return transactions.read(
-                () -> query.apply(new PostgresView(rows, observerTtl, PostgresView.Counter.read(rows))));
+                () -> query.apply(new PostgresView(tables, observerTtl, PostgresView.RevisionCounter.read(tables))));
     }
 
     @Override
@@ -42,24 +45,25 @@ final class PostgresClusterStateStore implements ClusterStateStore {
     }
 
     @Override
-    public <T> T rehearse(Function<? super StateChange, ? extends T> work) {
-        return transactions.rehearse(() -> apply(work));
+    public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
+        return transactions.dryRun(() -> apply(work));
     }
 
     private <T> T apply(Function<? super StateChange, ? extends T> work) {
-        PostgresChange change = new PostgresChange(rows, observerTtl, PostgresView.Counter.lock(rows), nanoClock);
+        PostgresChange change =
+                new PostgresChange(tables, observerTtl, PostgresView.RevisionCounter.lock(tables), nanoClock);
         T result = work.apply(change);
         change.finish();
         return result;
     }
 
     @Override
-    public Revision awaitChangeAfter(Revision held, Duration atMost) throws InterruptedException {
-        return feed.awaitAfter(held, atMost);
+    public Revision awaitChangeAfter(Revision known, Duration timeout) throws InterruptedException {
+        return feed.awaitAfter(known, timeout);
     }
 
     @Override
-    public long contacts() {
-        return feed.contacts();
+    public long connectionCount() {
+        return feed.connectionCount();
     }
 }

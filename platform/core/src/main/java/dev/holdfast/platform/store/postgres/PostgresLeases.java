@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Each call is one statement on the server's clock. */
+/** Stores leases in PostgreSQL. Each call is one statement that uses the server's clock. */
 final class PostgresLeases implements Leases {
 
     private final StoreTransactions transactions;
@@ -53,7 +53,7 @@ final class PostgresLeases implements Leases {
                 .param("names", names.toArray(String[]::new))
                 .param("holder", holder)
                 .param("millis", timeToLive.toMillis())
-                .param("longest", Math.max(timeToLive.toMillis(), LONGEST_CONFIGURED.toMillis()))
+                .param("longest", Math.max(timeToLive.toMillis(), MAX_CONFIGURED_TTL.toMillis()))
                 .query((row, _) -> new Lease(
                         row.getString("name"),
                         row.getString("holder"),

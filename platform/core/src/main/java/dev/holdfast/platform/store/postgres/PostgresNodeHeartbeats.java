@@ -2,14 +2,14 @@ package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.NodeHeartbeats;
-import dev.holdfast.platform.store.NodeHeartbeats.Beat;
+import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Each call is one statement on the server's clock. */
+/** Stores node heartbeats in PostgreSQL. Each call is a single statement that uses the server's clock. */
 final class PostgresNodeHeartbeats implements NodeHeartbeats {
 
     private final StoreTransactions transactions;
@@ -21,7 +21,7 @@ final class PostgresNodeHeartbeats implements NodeHeartbeats {
     }
 
     @Override
-    public void beat(NodeId node) {
+    public void recordHeartbeat(NodeId node) {
         transactions.write(() -> jdbc.sql("""
                         INSERT INTO node_heartbeat (node_id, at)
                         SELECT id, clock_timestamp() FROM node WHERE id = :node
@@ -29,14 +29,14 @@ final class PostgresNodeHeartbeats implements NodeHeartbeats {
     }
 
     @Override
-    public Map<NodeId, Beat> newest() {
+    public Map<NodeId, Heartbeat> latest() {
         return transactions.read(() -> jdbc
                 .sql("""
                         SELECT node_id, at, (extract(epoch FROM clock_timestamp() - at) * 1000)::bigint AS millis
                         FROM node_heartbeat""")
                 .query((row, number) -> Map.entry(
                         new NodeId(row.getString("node_id")),
-                        new Beat(
+                        new Heartbeat(
                                 row.getObject("at", OffsetDateTime.class).toInstant(),
                                 Duration.ofMillis(row.getLong("millis")))))
                 .list()

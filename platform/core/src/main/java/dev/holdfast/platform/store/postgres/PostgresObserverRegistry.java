@@ -12,10 +12,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** A heartbeat locks only its own row, in a way that references to it don't wait for. */
+/**
+ * Stores observers in PostgreSQL. A heartbeat locks only its own row, in a mode that does not block foreign key checks.
+ */
 final class PostgresObserverRegistry implements ObserverRegistry {
 
-    /** A heartbeat from the future came before the store's clock went back. */
+    /** A heartbeat with a future timestamp was recorded before the store's clock was set back. */
     private static final String SELECT = """
             SELECT observer.*, heartbeat_at > %1$s - :ttl * interval '1 millisecond'
                     AND heartbeat_at < %1$s + :ttl * interval '1 millisecond' AS live,
@@ -52,7 +54,7 @@ final class PostgresObserverRegistry implements ObserverRegistry {
         });
     }
 
-    /** All observers, live or not as of {@code now}. */
+    /** Returns all observers with their liveness as of {@code now}. */
     static List<Observer> observers(JdbcClient jdbc, Instant now, Duration observerTtl) {
         return jdbc.sql(SELECT.formatted(":now"))
                 .param("now", now.atOffset(ZoneOffset.UTC))

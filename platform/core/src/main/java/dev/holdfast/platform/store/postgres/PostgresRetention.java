@@ -4,16 +4,18 @@ import dev.holdfast.platform.store.StoreRetention;
 import java.time.Duration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Deletes in batches, each a transaction of its own, so that nobody waits long for one. */
+/** Deletes expired rows in batches. Each batch is a separate transaction, so that no other transaction waits long. */
 final class PostgresRetention implements StoreRetention {
 
-    /** Deleted within milliseconds. */
-    private static final int BATCH = 1_000;
+    /** Small enough to delete within milliseconds. */
+    private static final int BATCH_SIZE = 1_000;
 
-    /** What one call deletes at most of each kind; the next call goes on. */
+    /** The maximum number of batches for each table in one call. The next call continues. */
     private static final int MAX_BATCHES = 1_000;
 
-    /** A prefix of the journal, whatever the clock did meanwhile, and never the newest event: what is left has no gap. */
+    /**
+     * Deletes only a prefix of the journal, regardless of clock changes, and never the latest event, so no gaps arise.
+     */
     private static final String JOURNAL = """
             DELETE FROM journal WHERE revision IN (
                 SELECT revision FROM journal
@@ -28,7 +30,7 @@ final class PostgresRetention implements StoreRetention {
                 SELECT id FROM observation
                 WHERE recorded_at < clock_timestamp() - :millis * interval '1 millisecond' LIMIT :batch)""";
 
-    private static final String ANSWERS = """
+    private static final String IDEMPOTENCY_RECORDS = """
             DELETE FROM remembered_answer WHERE (service, key) IN (
                 SELECT service, key FROM remembered_answer
                 WHERE at < clock_timestamp() - :millis * interval '1 millisecond' LIMIT :batch)""";
@@ -39,8 +41,8 @@ final class PostgresRetention implements StoreRetention {
                 WHERE NOT active AND ended_at < clock_timestamp() - :millis * interval '1 millisecond' LIMIT :batch)""";
 
     /**
-     * Nobody who held one of these can still act on it; the next grant of its name begins with the first token again. The
-     * outer condition spares one that is granted at this very moment.
+     * Former holders of these leases can no longer act on them, so the next grant can restart at the first token. The
+     * outer condition protects a lease that is being granted concurrently.
      */
     private static final String LEASES = """
             DELETE FROM lease WHERE name IN (
@@ -57,10 +59,10 @@ final class PostgresRetention implements StoreRetention {
     }
 
     @Override
-    public long prune(Duration journal, Duration observations, Duration answers, Duration operations) {
+    public long prune(Duration journal, Duration observations, Duration idempotencyKeys, Duration operations) {
         return delete(JOURNAL, journal)
                 + delete(OBSERVATIONS, observations)
-                + delete(ANSWERS, answers)
+                + delete(IDEMPOTENCY_RECORDS, idempotencyKeys)
                 + delete(OPERATIONS, operations)
                 + delete(LEASES, operations);
     }
@@ -70,10 +72,10 @@ final class PostgresRetention implements StoreRetention {
         for (int batch = 0; batch < MAX_BATCHES; batch++) {
             int rows = transactions.write(() -> jdbc.sql(sql)
                     .param("millis", age.toMillis())
-                    .param("batch", BATCH)
+                    .param("batch", BATCH_SIZE)
                     .update());
             deleted += rows;
-            if (rows < BATCH) {
+            if (rows < BATCH_SIZE) {
                 break;
             }
         }

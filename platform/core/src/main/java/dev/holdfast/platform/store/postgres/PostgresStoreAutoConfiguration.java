@@ -41,7 +41,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** The cluster-state store on the configured data source. Nothing here needs the database to be up when it starts. */
+/**
+ * Configures the cluster-state store on the application's data source. The database need not be available at startup.
+ */
 @AutoConfiguration(
         after = {
             ApplicationAvailabilityAutoConfiguration.class,
@@ -57,7 +59,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 @EnableConfigurationProperties(StoreProperties.class)
 @EntityScan(basePackageClasses = PostgresStoreAutoConfiguration.class)
 @EnableJpaRepositories(basePackageClasses = PostgresStoreAutoConfiguration.class)
-@Import(StoreRows.class)
+@Import(StoreTables.class)
 public class PostgresStoreAutoConfiguration {
 
     @Bean
@@ -83,15 +85,15 @@ public class PostgresStoreAutoConfiguration {
     ChangeFeed storeChangeFeed(DataSource dataSource) {
         HikariDataSource pool = pool(dataSource);
         return new ChangeFeed(
-                () -> connectAs(pool),
+                () -> openDedicatedConnection(pool),
                 System::nanoTime,
                 Thread.ofVirtual().name("store-change-feed").factory());
     }
 
     @Bean
     ClusterStateStore clusterStateStore(
-            StoreTransactions transactions, StoreRows rows, ChangeFeed feed, StoreProperties properties) {
-        return new PostgresClusterStateStore(transactions, rows, feed, properties.observerTtl(), System::nanoTime);
+            StoreTransactions transactions, StoreTables tables, ChangeFeed feed, StoreProperties properties) {
+        return new PostgresClusterStateStore(transactions, tables, feed, properties.observerTtl(), System::nanoTime);
     }
 
     @Bean
@@ -114,7 +116,7 @@ public class PostgresStoreAutoConfiguration {
         return new PostgresRetention(transactions, jdbc);
     }
 
-    /** Where the service is one that migrates. */
+    /** Applies only to services that run the schema migration. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnBean(Flyway.class)
     static class Migration {
@@ -125,7 +127,10 @@ public class PostgresStoreAutoConfiguration {
                     Thread.ofPlatform().name("store-migration").daemon().factory());
         }
 
-        /** In the place of Spring's own: ready once Spring says so and the tables are there. */
+        /**
+         * Replaces Spring's indicator. The service is ready once Spring reports readiness and the migration has
+         * completed.
+         */
         @Bean
         @ConditionalOnBean(ApplicationAvailability.class)
         ReadinessStateHealthIndicator readinessStateHealthIndicator(
@@ -149,18 +154,21 @@ public class PostgresStoreAutoConfiguration {
         return pool;
     }
 
-    /** A connection outside the pool, opened as the pool opens its own, and named so that an operator knows it. */
-    private static Connection connectAs(HikariDataSource pool) throws SQLException {
+    /**
+     * Opens a connection outside the pool, with the pool's settings and an application name that operators can
+     * recognize.
+     */
+    private static Connection openDedicatedConnection(HikariDataSource pool) throws SQLException {
         Properties properties = new Properties();
         properties.putAll(pool.getDataSourceProperties());
-        // Absent where the server asks for none: trust, peer or certificates.
-        setIfGiven(properties, "user", pool.getUsername());
-        setIfGiven(properties, "password", pool.getPassword());
+        // Credentials are absent with trust, peer or certificate authentication.
+        setIfPresent(properties, "user", pool.getUsername());
+        setIfPresent(properties, "password", pool.getPassword());
         properties.setProperty("ApplicationName", properties.getProperty("ApplicationName", "") + " change feed");
         return DriverManager.getConnection(pool.getJdbcUrl(), properties);
     }
 
-    private static void setIfGiven(Properties properties, String name, @Nullable String value) {
+    private static void setIfPresent(Properties properties, String name, @Nullable String value) {
         if (value != null) {
             properties.setProperty(name, value);
         }

@@ -12,7 +12,7 @@ import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.topology.Cluster;
@@ -22,7 +22,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
-import dev.holdfast.platform.store.RememberedAnswer;
+import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.WorkloadView;
 import java.time.Duration;
@@ -38,45 +38,45 @@ import java.util.stream.Collectors;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Sort;
 
-/** The state as one transaction sees it. */
+/** The cluster state as seen by one transaction. */
 class PostgresView implements StateView {
 
     private static final Set<OperationState> ACTIVE = Arrays.stream(OperationState.values())
             .filter(state -> !state.isFinal())
             .collect(Collectors.toUnmodifiableSet());
 
-    private final StoreRows rows;
+    private final StoreTables tables;
     private final Duration observerTtl;
     private final Instant now;
     private final Revision revision;
 
-    PostgresView(StoreRows rows, Duration observerTtl, Counter counter) {
-        this.rows = rows;
+    PostgresView(StoreTables tables, Duration observerTtl, RevisionCounter counter) {
+        this.tables = tables;
         this.observerTtl = observerTtl;
         this.now = counter.now;
         this.revision = counter.revision;
     }
 
-    /** The newest revision, and the store's clock when it was read. */
-    record Counter(Revision revision, Instant now) {
+    /** The latest revision and the store's time when it was read. */
+    record RevisionCounter(Revision revision, Instant now) {
 
         /** Reads the counter without waiting for changes. */
-        static Counter read(StoreRows rows) {
-            return query(rows, "SELECT value, clock_timestamp() AS now FROM revision_counter");
+        static RevisionCounter read(StoreTables tables) {
+            return query(tables, "SELECT value, clock_timestamp() AS now FROM revision_counter");
         }
 
-        /** Waits for the changes before this one, and keeps those after it waiting; only then looks at the clock. */
-        static Counter lock(StoreRows rows) {
-            return query(rows, """
+        /** Locks the counter, which serializes changes. The clock is read only after the lock is acquired. */
+        static RevisionCounter lock(StoreTables tables) {
+            return query(tables, """
                 WITH locked AS MATERIALIZED (SELECT value FROM revision_counter FOR UPDATE)
                 SELECT value, clock_timestamp() AS now FROM locked\
                 """);
         }
 
-        private static Counter query(StoreRows rows, String sql) {
-            return rows.jdbc()
+        private static RevisionCounter query(StoreTables tables, String sql) {
+            return tables.jdbc()
                     .sql(sql)
-                    .query((row, number) -> new Counter(
+                    .query((row, number) -> new RevisionCounter(
                             new Revision(row.getLong("value")),
                             row.getObject("now", OffsetDateTime.class).toInstant()))
                     .single();
@@ -96,8 +96,8 @@ class PostgresView implements StateView {
     @Override
     public List<Region> regions() {
         Map<String, List<ZoneRow>> zones =
-                rows.zones().findAllInOrder().stream().collect(Collectors.groupingBy(zone -> zone.key.region));
-        return rows.regions().findAllByOrderById().stream()
+                tables.zones().findAllInOrder().stream().collect(Collectors.groupingBy(zone -> zone.key.region));
+        return tables.regions().findAllByOrderById().stream()
                 .map(region -> region.toRegion(zones.getOrDefault(region.id, List.of())))
                 .toList();
     }
@@ -105,12 +105,12 @@ class PostgresView implements StateView {
     @Override
     public Optional<Region> region(RegionId id) {
         return find(RegionRow.class, id.value())
-                .map(region -> region.toRegion(rows.zones().findOf(id.value())));
+                .map(region -> region.toRegion(tables.zones().findOf(id.value())));
     }
 
     @Override
     public List<Cluster> clusters() {
-        return rows.clusters().findAllByOrderById().stream()
+        return tables.clusters().findAllByOrderById().stream()
                 .map(ClusterRow::toCluster)
                 .toList();
     }
@@ -122,12 +122,12 @@ class PostgresView implements StateView {
 
     @Override
     public List<Node> nodes() {
-        return rows.nodes().findAllByOrderById().stream().map(NodeRow::toNode).toList();
+        return tables.nodes().findAllByOrderById().stream().map(NodeRow::toNode).toList();
     }
 
     @Override
     public List<Node> nodesOf(ClusterId cluster) {
-        return rows.nodes().findByClusterOrderById(cluster.value()).stream()
+        return tables.nodes().findByClusterOrderById(cluster.value()).stream()
                 .map(NodeRow::toNode)
                 .toList();
     }
@@ -139,19 +139,21 @@ class PostgresView implements StateView {
 
     @Override
     public List<Node> nodes(Collection<NodeId> ids) {
-        return rows.nodes().findAllOf(values(ids)).stream().map(NodeRow::toNode).toList();
+        return tables.nodes().findAllOf(values(ids)).stream()
+                .map(NodeRow::toNode)
+                .toList();
     }
 
     @Override
     public List<NodeHealth> health() {
-        return rows.health().findAllByOrderByNode().stream()
+        return tables.health().findAllByOrderByNode().stream()
                 .map(NodeHealthRow::toHealth)
                 .toList();
     }
 
     @Override
     public List<NodeHealth> healthOf(ClusterId cluster) {
-        return rows.health().findOf(cluster.value()).stream()
+        return tables.health().findOf(cluster.value()).stream()
                 .map(NodeHealthRow::toHealth)
                 .toList();
     }
@@ -163,7 +165,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<ClusterPrimary> primaries() {
-        return rows.primaries().findAllByOrderByCluster().stream()
+        return tables.primaries().findAllByOrderByCluster().stream()
                 .map(ClusterPrimaryRow::toPrimary)
                 .toList();
     }
@@ -175,7 +177,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<ClusterSpares> spares() {
-        return rows.spares().findAllByOrderByCluster().stream()
+        return tables.spares().findAllByOrderByCluster().stream()
                 .map(ClusterSparesRow::toSpares)
                 .toList();
     }
@@ -187,7 +189,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<ClusterTraffic> traffic() {
-        return rows.traffic().findAllByOrderByCluster().stream()
+        return tables.traffic().findAllByOrderByCluster().stream()
                 .map(ClusterTrafficRow::toTraffic)
                 .toList();
     }
@@ -198,86 +200,86 @@ class PostgresView implements StateView {
     }
 
     @Override
-    public Optional<PauseEverywhere> pauseEverywhere() {
-        return rows.jdbc()
+    public Optional<GlobalPause> globalPause() {
+        return tables.jdbc()
                 .sql("SELECT pause, version FROM failover_pause")
-                .query((row, number) -> new PauseEverywhere(
-                        Documents.read(row.getString("pause"), ClusterPrimary.Pause.class),
+                .query((row, number) -> new GlobalPause(
+                        ColumnCodec.read(row.getString("pause"), ClusterPrimary.Pause.class),
                         new Revision(row.getLong("version"))))
                 .optional();
     }
 
     @Override
     public List<RoutingControl> routingControls() {
-        return rows.jdbc()
+        return tables.jdbc()
                 .sql("SELECT control FROM routing_control ORDER BY id")
-                .query((row, number) -> Documents.read(row.getString("control"), RoutingControl.class))
+                .query((row, number) -> ColumnCodec.read(row.getString("control"), RoutingControl.class))
                 .list();
     }
 
     @Override
     public List<SafetyRule> safetyRules() {
-        return rows.jdbc()
+        return tables.jdbc()
                 .sql("SELECT rule FROM safety_rule ORDER BY id")
-                .query((row, number) -> Documents.read(row.getString("rule"), SafetyRule.class))
+                .query((row, number) -> ColumnCodec.read(row.getString("rule"), SafetyRule.class))
                 .list();
     }
 
     @Override
     public List<Evacuation> evacuations() {
-        return rows.jdbc()
+        return tables.jdbc()
                 .sql("SELECT evacuation FROM evacuation ORDER BY version DESC")
-                .query((row, number) -> Documents.read(row.getString("evacuation"), Evacuation.class))
+                .query((row, number) -> ColumnCodec.read(row.getString("evacuation"), Evacuation.class))
                 .list();
     }
 
     @Override
     public WorkloadView workloads() {
-        return new PostgresWorkloadView(rows.jdbc());
+        return new PostgresWorkloadView(tables.jdbc());
     }
 
     @Override
     public List<Observer> observers() {
-        return PostgresObserverRegistry.observers(rows.jdbc(), now, observerTtl);
+        return PostgresObserverRegistry.observers(tables.jdbc(), now, observerTtl);
     }
 
     @Override
     public List<NodeOpinion> opinionsOn(NodeId node) {
-        return rows.opinions().findOn(node.value()).stream()
+        return tables.opinions().findOn(node.value()).stream()
                 .map(OpinionRow::toOpinion)
                 .toList();
     }
 
     @Override
     public List<NodeOpinion> opinions() {
-        return rows.opinions().findAllInOrder().stream()
+        return tables.opinions().findAllInOrder().stream()
                 .map(OpinionRow::toOpinion)
                 .toList();
     }
 
     @Override
-    public List<NodeOpinion> opinionsOnDoubtful() {
-        return rows.opinions().findOnDoubtful().stream()
+    public List<NodeOpinion> opinionsOnSuspectNodes() {
+        return tables.opinions().findOnDoubtful().stream()
                 .map(OpinionRow::toOpinion)
                 .toList();
     }
 
     @Override
-    public Optional<List<JournalEvent>> eventsAfter(Revision held, int limit) {
-        if (held.equals(revision())) {
+    public Optional<List<JournalEvent>> eventsAfter(Revision known, int limit) {
+        if (known.equals(revision())) {
             return Optional.of(List.of());
         }
         List<JournalEvent> events =
-                rows.journal().findByRevisionGreaterThanOrderByRevision(held.value(), Limit.of(limit)).stream()
+                tables.journal().findByRevisionGreaterThanOrderByRevision(known.value(), Limit.of(limit)).stream()
                         .map(JournalRow::toEvent)
                         .toList();
-        boolean complete = !events.isEmpty() && events.getFirst().revision().equals(held.next());
+        boolean complete = !events.isEmpty() && events.getFirst().revision().equals(known.next());
         return complete ? Optional.of(events) : Optional.empty();
     }
 
     @Override
     public List<JournalEvent> journal(JournalFilter filter, Optional<Revision> before, int limit) {
-        return rows
+        return tables
                 .journal()
                 .findBy(
                         JournalQuery.matching(filter, before),
@@ -296,7 +298,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<Operation> activeOperations() {
-        return rows.operations().findByStateInOrderByStartedAtAscIdAsc(ACTIVE).stream()
+        return tables.operations().findByStateInOrderByStartedAtAscIdAsc(ACTIVE).stream()
                 .map(OperationRow::toOperation)
                 .toList();
     }
@@ -304,7 +306,7 @@ class PostgresView implements StateView {
     @Override
     public List<Operation> operations(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before, int limit) {
-        return rows
+        return tables
                 .operations()
                 .findBy(
                         OperationRow.matching(cluster, state, before),
@@ -317,12 +319,12 @@ class PostgresView implements StateView {
     }
 
     @Override
-    public Optional<RememberedAnswer> rememberedAnswer(String service, String key) {
-        return rows.jdbc()
+    public Optional<IdempotencyRecord> idempotencyRecord(String service, String key) {
+        return tables.jdbc()
                 .sql("SELECT * FROM remembered_answer WHERE service = :service AND key = :key")
                 .param("service", service)
                 .param("key", key)
-                .query((row, number) -> new RememberedAnswer(
+                .query((row, number) -> new IdempotencyRecord(
                         row.getString("service"),
                         row.getString("key"),
                         row.getString("request_digest"),
@@ -335,7 +337,7 @@ class PostgresView implements StateView {
 
     @Override
     public Revision cursor(String consumer) {
-        return rows.jdbc()
+        return tables.jdbc()
                 .sql("SELECT revision FROM journal_cursor WHERE consumer = :consumer")
                 .param("consumer", consumer)
                 .query(Long.class)
@@ -349,6 +351,6 @@ class PostgresView implements StateView {
     }
 
     private <R> Optional<R> find(Class<R> type, Object id) {
-        return Optional.ofNullable(rows.entities().find(type, id));
+        return Optional.ofNullable(tables.entities().find(type, id));
     }
 }

@@ -14,34 +14,34 @@ import dev.holdfast.platform.store.WorkloadChange;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Applications and where they run, within a {@link PostgresChange}. */
+/** Writes applications and their placement within a {@link PostgresChange}. */
 final class PostgresWorkloadChange extends PostgresWorkloadView implements WorkloadChange {
 
-    private final Guard guard;
+    private final WriteValidator validator;
 
-    PostgresWorkloadChange(JdbcClient jdbc, Guard guard) {
+    PostgresWorkloadChange(JdbcClient jdbc, WriteValidator validator) {
         super(jdbc);
-        this.guard = guard;
+        this.validator = validator;
     }
 
-    /** What every write within a change has to pass. */
-    interface Guard {
+    /** Validates each write in a transaction. */
+    interface WriteValidator {
 
         /**
-         * Compares the version that a value carries with the stored one.
+         * Compares the version of a value with the stored version.
          *
-         * @return the version that it has from now on
+         * @return the new version of the value
          */
-        Revision next(String what, Optional<Revision> stored, Revision given);
+        Revision nextVersion(String resource, Optional<Revision> stored, Revision given);
 
-        /** Throws unless the change may delete something now. */
+        /** Throws unless the transaction may currently delete rows. */
         void requireDeletable();
     }
 
     @Override
     public Host put(Host host) {
-        Host next =
-                host.withVersion(guard.next("host " + host.id(), host(host.id()).map(Host::version), host.version()));
+        Host next = host.withVersion(
+                validator.nextVersion("host " + host.id(), host(host.id()).map(Host::version), host.version()));
         jdbc().sql("""
             INSERT INTO host (id, region_id, host, version) VALUES (:id, :region, CAST(:host AS jsonb), :version)
             ON CONFLICT (id) DO UPDATE SET region_id = excluded.region_id, host = excluded.host,
@@ -49,7 +49,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
             """)
                 .param("id", next.id().value())
                 .param("region", next.region().value())
-                .param("host", Documents.write(next))
+                .param("host", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -57,13 +57,13 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
 
     @Override
     public void delete(HostId host) {
-        guard.requireDeletable();
+        validator.requireDeletable();
         jdbc().sql("DELETE FROM host WHERE id = :id").param("id", host.value()).update();
     }
 
     @Override
     public Application put(Application application) {
-        Application next = application.withVersion(guard.next(
+        Application next = application.withVersion(validator.nextVersion(
                 "application " + application.cluster(),
                 application(application.cluster()).map(Application::version),
                 application.version()));
@@ -74,7 +74,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
                 version = excluded.version\
             """)
                 .param("id", next.cluster().value())
-                .param("application", Documents.write(next))
+                .param("application", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -82,7 +82,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
 
     @Override
     public void delete(ClusterId application) {
-        guard.requireDeletable();
+        validator.requireDeletable();
         jdbc().sql("DELETE FROM application WHERE cluster_id = :id")
                 .param("id", application.value())
                 .update();
@@ -90,7 +90,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
 
     @Override
     public Deployment put(Deployment deployment) {
-        Deployment next = deployment.withVersion(guard.next(
+        Deployment next = deployment.withVersion(validator.nextVersion(
                 "deployment " + deployment.id(),
                 deployment(deployment.application(), deployment.number()).map(Deployment::version),
                 deployment.version()));
@@ -102,7 +102,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
             """)
                 .param("application", next.application().value())
                 .param("number", next.number())
-                .param("deployment", Documents.write(next))
+                .param("deployment", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -114,8 +114,8 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
                 .filter(known -> known.region().equals(scale.region()))
                 .map(Scale::version)
                 .findFirst();
-        Scale next = scale.withVersion(
-                guard.next("scale of " + scale.application() + " in " + scale.region(), stored, scale.version()));
+        Scale next = scale.withVersion(validator.nextVersion(
+                "scale of " + scale.application() + " in " + scale.region(), stored, scale.version()));
         jdbc().sql("""
             INSERT INTO scale (cluster_id, region_id, scale, version)
             VALUES (:application, :region, CAST(:scale AS jsonb), :version)
@@ -124,7 +124,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
             """)
                 .param("application", next.application().value())
                 .param("region", next.region().value())
-                .param("scale", Documents.write(next))
+                .param("scale", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -133,7 +133,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
     @Override
     public Instance put(Instance instance) {
         Instance next = instance.withVersion(
-                guard.next("instance " + instance.node(), versionOf(instance.node()), instance.version()));
+                validator.nextVersion("instance " + instance.node(), versionOf(instance.node()), instance.version()));
         jdbc().sql("""
             INSERT INTO instance (node_id, application, host_id, port, instance, version)
             VALUES (:node, :application, :host, :port, CAST(:instance AS jsonb), :version)
@@ -143,7 +143,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
                 .param("application", next.application().value())
                 .param("host", next.host().value())
                 .param("port", next.port())
-                .param("instance", Documents.write(next))
+                .param("instance", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -156,15 +156,15 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
                         known.release() == pods.release() && known.region().equals(pods.region()))
                 .map(PodSet::version)
                 .findFirst();
-        PodSet next =
-                pods.withVersion(guard.next("pods of " + pods.name() + " in " + pods.region(), stored, pods.version()));
-        keys(jdbc().sql("""
+        PodSet next = pods.withVersion(
+                validator.nextVersion("pods of " + pods.name() + " in " + pods.region(), stored, pods.version()));
+        bindKey(jdbc().sql("""
             INSERT INTO pod_set (application, region_id, release, pod_set, version)
             VALUES (:application, :region, :release, CAST(:pods AS jsonb), :version)
             ON CONFLICT (application, region_id, release) DO UPDATE SET pod_set = excluded.pod_set,
                 version = excluded.version\
             """), next)
-                .param("pods", Documents.write(next))
+                .param("pods", ColumnCodec.write(next))
                 .param("version", next.version().value())
                 .update();
         return next;
@@ -172,13 +172,13 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
 
     @Override
     public void delete(PodSet pods) {
-        guard.requireDeletable();
-        keys(jdbc().sql("""
+        validator.requireDeletable();
+        bindKey(jdbc().sql("""
             DELETE FROM pod_set WHERE application = :application AND region_id = :region AND release = :release\
             """), pods).update();
     }
 
-    private static JdbcClient.StatementSpec keys(JdbcClient.StatementSpec statement, PodSet pods) {
+    private static JdbcClient.StatementSpec bindKey(JdbcClient.StatementSpec statement, PodSet pods) {
         return statement
                 .param("application", pods.application().value())
                 .param("region", pods.region().value())
@@ -195,7 +195,7 @@ final class PostgresWorkloadChange extends PostgresWorkloadView implements Workl
 
     @Override
     public void deleteInstance(NodeId node) {
-        guard.requireDeletable();
+        validator.requireDeletable();
         jdbc().sql("DELETE FROM instance WHERE node_id = :node")
                 .param("node", node.value())
                 .update();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Applications and where they run, as one transaction sees them. Each row is a document with its keys beside it. */
+/** Applications and their placement as seen by one transaction. Each row holds a JSON document and its key columns. */
 class PostgresWorkloadView implements WorkloadView {
 
     private final JdbcClient jdbc;
@@ -33,7 +33,7 @@ class PostgresWorkloadView implements WorkloadView {
 
     @Override
     public Optional<Host> host(HostId id) {
-        return one(jdbc.sql("SELECT host FROM host WHERE id = :id").param("id", id.value()), Host.class);
+        return readOne(jdbc.sql("SELECT host FROM host WHERE id = :id").param("id", id.value()), Host.class);
     }
 
     @Override
@@ -43,7 +43,7 @@ class PostgresWorkloadView implements WorkloadView {
 
     @Override
     public Optional<Application> application(ClusterId id) {
-        return one(
+        return readOne(
                 jdbc.sql("SELECT application FROM application WHERE cluster_id = :id")
                         .param("id", id.value()),
                 Application.class);
@@ -64,7 +64,7 @@ class PostgresWorkloadView implements WorkloadView {
 
     @Override
     public Optional<Deployment> deployment(ClusterId application, long number) {
-        return one(
+        return readOne(
                 jdbc.sql("SELECT deployment FROM deployment WHERE cluster_id = :application AND number = :number")
                         .param("application", application.value())
                         .param("number", number),
@@ -97,13 +97,13 @@ class PostgresWorkloadView implements WorkloadView {
         return read(jdbc.sql("SELECT pod_set FROM pod_set ORDER BY application, region_id, release"), PodSet.class);
     }
 
-    private static <T> Optional<T> one(JdbcClient.StatementSpec statement, Class<T> type) {
+    private static <T> Optional<T> readOne(JdbcClient.StatementSpec statement, Class<T> type) {
         return read(statement, type).stream().findFirst();
     }
 
     private static <T> List<T> read(JdbcClient.StatementSpec statement, Class<T> type) {
         return statement
-                .query((row, number) -> Documents.read(row.getString(1), type))
+                .query((row, number) -> ColumnCodec.read(row.getString(1), type))
                 .list();
     }
 }

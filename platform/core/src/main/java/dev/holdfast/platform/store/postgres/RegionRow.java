@@ -32,7 +32,7 @@ class RegionRow {
     RegionRow(Region region) {
         this.id = region.id().value();
         this.displayName = region.displayName();
-        this.labels = Documents.write(region.labels());
+        this.labels = ColumnCodec.write(region.labels());
         this.version = region.version().value();
     }
 
@@ -41,7 +41,7 @@ class RegionRow {
                 new RegionId(id),
                 displayName,
                 zones.stream().map(zone -> new ZoneId(zone.key.id)).toList(),
-                Documents.labels(labels),
+                ColumnCodec.readLabels(labels),
                 new Revision(version));
     }
 }

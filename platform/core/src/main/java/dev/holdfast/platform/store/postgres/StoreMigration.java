@@ -11,9 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 
 /**
- * Brings the store's tables up to date when the service starts or, where the store can't be reached then, as soon as it
- * can. Meanwhile the service runs without a store and is not ready. A migration that fails when the service starts, for
- * any other reason, ends the start.
+ * Migrates the store's schema at startup or, if the store is unreachable, as soon as it becomes reachable. Until then,
+ * the service runs without a store and is not ready. Any other migration failure at startup is fatal.
  */
 final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
 
@@ -25,12 +24,16 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean pending;
 
-    /** @param threads makes the one thread that waits for the store, if that is needed */
+    /**
+     * Creates the migration strategy.
+     *
+     * @param threads creates the thread that waits for the store, if one is needed
+     */
     StoreMigration(ThreadFactory threads) {
         this.threads = threads;
     }
 
-    /** Whether the tables may be older than this service. */
+    /** Returns whether the schema may be older than this service requires. */
     boolean isPending() {
         return pending;
     }
@@ -40,13 +43,14 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
         try {
             flyway.migrate();
         } catch (RuntimeException e) {
-            if (!(StoreFailures.classified(e) instanceof StoreUnavailableException)) {
+            if (!(StoreExceptionTranslator.translate(e) instanceof StoreUnavailableException)) {
                 throw e;
             }
             log.warn(
-                    "the cluster-state store can't be reached; starting without it, and migrating when it is there", e);
+                    "the cluster-state store is unreachable; starting without it and migrating when it becomes available",
+                    e);
             pending = true;
-            threads.newThread(() -> keepTrying(flyway)).start();
+            threads.newThread(() -> retryUntilMigrated(flyway)).start();
         }
     }
 
@@ -55,25 +59,25 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
         closed.countDown();
     }
 
-    private void keepTrying(Flyway flyway) {
-        String told = "";
-        while (!closedWithinInterval()) {
+    private void retryUntilMigrated(Flyway flyway) {
+        String lastLoggedReason = "";
+        while (!awaitClose()) {
             try {
                 flyway.migrate();
                 pending = false;
-                log.info("the tables of the cluster-state store are up to date");
+                log.info("the schema of the cluster-state store is up to date");
                 return;
             } catch (RuntimeException e) {
                 String reason = String.valueOf(e.getMessage());
-                if (!reason.equals(told)) {
-                    log.warn("the tables of the cluster-state store can't be brought up to date yet", e);
+                if (!reason.equals(lastLoggedReason)) {
+                    log.warn("cannot migrate the schema of the cluster-state store yet; retrying", e);
                 }
-                told = reason;
+                lastLoggedReason = reason;
             }
         }
     }
 
-    private boolean closedWithinInterval() {
+    private boolean awaitClose() {
         try {
             return closed.await(RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -13,31 +13,36 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Runs work in transactions that the server itself ends when they take too long, so that a client that is frozen or cut
- * off can't hold up the others. Failures come out as the port's exceptions.
+ * Runs work in transactions with server-side timeouts, so that a frozen or partitioned client cannot block others.
+ * Failures are translated to store exceptions.
  */
 final class StoreTransactions {
 
-    /** No statement of the store takes longer than milliseconds; past this the server is in trouble. */
+    /** Store statements take milliseconds. Exceeding this timeout indicates a server problem. */
     private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * How long a change waits for those before it. Longer than {@link #CHANGE_IDLE_TIMEOUT}, so that it outlasts a
-     * frozen holder, and shorter than {@link #STATEMENT_TIMEOUT}, so that the failure names the lock.
+     * How long a change waits for earlier changes. Longer than {@link #CHANGE_IDLE_TIMEOUT}, so that it outlasts a
+     * frozen lock holder, and shorter than {@link #STATEMENT_TIMEOUT}, so that the error names the lock.
      */
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(4);
 
-    /** A holder of the change lock that sends nothing for this long is frozen or gone; pauses of a live one are shorter. */
+    /** A lock holder that is idle for this long is frozen or dead. A live client pauses for less time. */
     private static final Duration CHANGE_IDLE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** A reader holds up nobody, only the cleaning up of old row versions. */
+    /** A reader blocks no other transaction; it only delays vacuum. */
     private static final Duration READ_IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Conflicts are rare (a lease or heartbeat that meets a change): twice in a row is chance, more is a fault. */
+    /**
+     * Conflicts are rare (a lease or heartbeat that collides with a change). More than two in a row indicate a fault.
+     */
     private static final int MAX_ATTEMPTS = 3;
 
-    /** Said, whatever the server's default: a change must see what was committed while it waited for its turn. */
-    private static final String LATEST = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ";
+    /**
+     * Set explicitly, regardless of the server default: a change must see what was committed while it waited for the
+     * lock.
+     */
+    private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ";
 
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY; ";
 
@@ -51,8 +56,10 @@ final class StoreTransactions {
     private final BooleanSupplier migrationPending;
 
     /**
-     * @param onReadOnlyServer called when a connection turned out to lead to a server that is not the primary
-     * @param migrationPending whether the tables may still be older than this service
+     * Creates the transaction runner.
+     *
+     * @param onReadOnlyServer called when a connected server turns out not to be the primary
+     * @param migrationPending whether the schema may still be older than this service requires
      */
     StoreTransactions(
             PlatformTransactionManager manager,
@@ -65,19 +72,19 @@ final class StoreTransactions {
         this.migrationPending = migrationPending;
     }
 
-    /** Runs {@code work} on one snapshot, and writes nothing. */
+    /** Runs {@code work} on a read-only snapshot. */
     <T> T read(Supplier<? extends T> work) {
-        return bounded(READ, SNAPSHOT + limits(READ_IDLE_TIMEOUT), work, false);
+        return runWithRetries(READ, SNAPSHOT + timeoutStatements(READ_IDLE_TIMEOUT), work, false);
     }
 
-    /** Runs {@code work}, each statement seeing what was committed before it, and commits. */
+    /** Runs {@code work} at READ COMMITTED and commits. */
     <T> T write(Supplier<? extends T> work) {
-        return bounded(WRITE, LATEST + limits(CHANGE_IDLE_TIMEOUT), work, false);
+        return runWithRetries(WRITE, READ_COMMITTED + timeoutStatements(CHANGE_IDLE_TIMEOUT), work, false);
     }
 
-    /** Runs {@code work} as {@link #write} does, and commits nothing. */
-    <T> T rehearse(Supplier<? extends T> work) {
-        return bounded(WRITE, LATEST + limits(CHANGE_IDLE_TIMEOUT), work, true);
+    /** Runs {@code work} as {@link #write} does, then rolls back. */
+    <T> T dryRun(Supplier<? extends T> work) {
+        return runWithRetries(WRITE, READ_COMMITTED + timeoutStatements(CHANGE_IDLE_TIMEOUT), work, true);
     }
 
     /**
@@ -88,38 +95,40 @@ final class StoreTransactions {
         return withRetries(statement);
     }
 
-    private <T> T bounded(TransactionDefinition kind, String limits, Supplier<? extends T> work, boolean rollBack) {
-        return withRetries(() -> once(kind, limits, work, rollBack));
+    private <T> T runWithRetries(
+            TransactionDefinition definition, String setupSql, Supplier<? extends T> work, boolean rollBack) {
+        return withRetries(() -> runOnce(definition, setupSql, work, rollBack));
     }
 
     private <T> T withRetries(Supplier<? extends T> call) {
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException("a call of the store from inside another");
+            throw new IllegalStateException("nested store calls are not allowed");
         }
         if (migrationPending.getAsBoolean()) {
             throw new StoreUnavailableException(
-                    "the cluster-state store's tables are not up to date yet",
-                    new SQLTransientException("this service brings them up to date as soon as it reaches the store"));
+                    "the schema of the cluster-state store is not up to date yet",
+                    new SQLTransientException("this service migrates the schema as soon as it reaches the store"));
         }
         for (int attempt = 1; ; attempt++) {
             try {
                 return call.get();
             } catch (RuntimeException e) {
-                if (StoreFailures.isReadOnlyServer(e)) {
+                if (StoreExceptionTranslator.isReadOnlyServer(e)) {
                     onReadOnlyServer.run();
                 }
-                if (attempt == MAX_ATTEMPTS || !StoreFailures.isRetried(e)) {
-                    throw StoreFailures.classified(e);
+                if (attempt == MAX_ATTEMPTS || !StoreExceptionTranslator.isRetryable(e)) {
+                    throw StoreExceptionTranslator.translate(e);
                 }
             }
         }
     }
 
-    private <T> T once(TransactionDefinition kind, String limits, Supplier<? extends T> work, boolean rollBack) {
-        TransactionStatus transaction = manager.getTransaction(kind);
+    private <T> T runOnce(
+            TransactionDefinition definition, String setupSql, Supplier<? extends T> work, boolean rollBack) {
+        TransactionStatus transaction = manager.getTransaction(definition);
         T result;
         try {
-            jdbc.execute(limits);
+            jdbc.execute(setupSql);
             result = work.get();
         } catch (RuntimeException | Error e) {
             rollBackAfter(e, transaction);
@@ -133,7 +142,7 @@ final class StoreTransactions {
         return result;
     }
 
-    /** Where the connection is gone, the rollback fails too; what counts is why it was needed. */
+    /** Rolls back and preserves the original failure, because the rollback also fails if the connection is lost. */
     private void rollBackAfter(Throwable failure, TransactionStatus transaction) {
         try {
             manager.rollback(transaction);
@@ -148,7 +157,7 @@ final class StoreTransactions {
         return definition;
     }
 
-    private static String limits(Duration idle) {
+    private static String timeoutStatements(Duration idle) {
         return "SET LOCAL statement_timeout = " + STATEMENT_TIMEOUT.toMillis()
                 + "; SET LOCAL lock_timeout = " + LOCK_TIMEOUT.toMillis()
                 + "; SET LOCAL idle_in_transaction_session_timeout = " + idle.toMillis();

@@ -8,7 +8,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.NodeHeartbeats;
-import dev.holdfast.platform.store.NodeHeartbeats.Beat;
+import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -31,8 +31,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The cluster-state store without a database, for tests: the same promises, on the clock it is given. Only {@link
- * #awaitChangeAfter} waits in real time. {@link #goAway} and {@link #comeBack} play the loss of the store.
+ * An in-memory cluster-state store for tests, with the same contract and an injected clock. Only
+ * {@link #awaitChangeAfter} waits in real time. {@link #startOutage} and {@link #endOutage} simulate an outage.
  */
 public final class InMemoryClusterStateStore
         implements ClusterStateStore, Leases, ObserverRegistry, NodeHeartbeats, StoreRetention {
@@ -43,42 +43,42 @@ public final class InMemoryClusterStateStore
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private Tables committed = new Tables();
-    private boolean away;
-    private long contacts = 1;
-    private final ThreadLocal<Boolean> inside = ThreadLocal.withInitial(() -> false);
+    private boolean unavailable;
+    private long connectionCount = 1;
+    private final ThreadLocal<Boolean> inTransaction = ThreadLocal.withInitial(() -> false);
 
     public InMemoryClusterStateStore(InstantSource clock) {
         this.clock = clock;
     }
 
-    /** From now on every call fails as when the store can't be reached. */
-    public void goAway() {
-        alone(() -> {
-            away = true;
+    /** Makes all subsequent calls fail as if the store were unreachable. */
+    public void startOutage() {
+        withLock(() -> {
+            unavailable = true;
             changed.signalAll();
             return true;
         });
     }
 
-    /** Ends {@link #goAway}; all that was committed is still there. */
-    public void comeBack() {
-        alone(() -> {
-            away = false;
-            return ++contacts;
+    /** Ends the outage that {@link #startOutage} started. All committed data is retained. */
+    public void endOutage() {
+        withLock(() -> {
+            unavailable = false;
+            return ++connectionCount;
         });
     }
 
     @Override
     public <T> T read(Function<? super StateView, ? extends T> query) {
-        Tables snapshot = reached(() -> committed);
+        Tables snapshot = ifAvailable(() -> committed);
         try (MemoryView view = new MemoryView(snapshot, now(), OBSERVER_TTL)) {
-            return applied(query, view);
+            return applyInTransaction(query, view);
         }
     }
 
     @Override
     public <T> T change(Function<? super StateChange, ? extends T> work) {
-        return reached(() -> {
+        return ifAvailable(() -> {
             Tables copy = committed.copy();
             T result = apply(work, copy);
             committed = copy;
@@ -88,34 +88,34 @@ public final class InMemoryClusterStateStore
     }
 
     @Override
-    public <T> T rehearse(Function<? super StateChange, ? extends T> work) {
-        return reached(() -> apply(work, committed.copy()));
+    public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
+        return ifAvailable(() -> apply(work, committed.copy()));
     }
 
     private <T> T apply(Function<? super StateChange, ? extends T> work, Tables copy) {
         try (MemoryChange change = new MemoryChange(copy, now(), OBSERVER_TTL)) {
-            return applied(work, change);
+            return applyInTransaction(work, change);
         }
     }
 
-    private <V, T> T applied(Function<? super V, ? extends T> function, V view) {
-        inside.set(true);
+    private <V, T> T applyInTransaction(Function<? super V, ? extends T> function, V view) {
+        inTransaction.set(true);
         try {
             return function.apply(view);
         } finally {
-            inside.remove();
+            inTransaction.remove();
         }
     }
 
     @Override
-    public Revision awaitChangeAfter(Revision held, Duration atMost) throws InterruptedException {
+    public Revision awaitChangeAfter(Revision held, Duration timeout) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            long remaining = atMost.toNanos();
-            while (!away && !committed.revision.isAfter(held) && remaining > 0) {
+            long remaining = timeout.toNanos();
+            while (!unavailable && !committed.revision.isAfter(held) && remaining > 0) {
                 remaining = changed.awaitNanos(remaining);
             }
-            requirePresent();
+            requireAvailable();
             return committed.revision;
         } finally {
             lock.unlock();
@@ -123,15 +123,15 @@ public final class InMemoryClusterStateStore
     }
 
     @Override
-    public long contacts() {
-        return alone(() -> contacts);
+    public long connectionCount() {
+        return withLock(() -> connectionCount);
     }
 
     @Override
     public List<Lease> acquireAll(Collection<String> names, String holder, Duration timeToLive) {
-        return reached(() -> {
+        return ifAvailable(() -> {
             Instant now = now();
-            Duration longest = timeToLive.compareTo(LONGEST_CONFIGURED) > 0 ? timeToLive : LONGEST_CONFIGURED;
+            Duration longest = timeToLive.compareTo(MAX_CONFIGURED_TTL) > 0 ? timeToLive : MAX_CONFIGURED_TTL;
             Tables copy = committed.copy();
             List<Lease> granted = new ArrayList<>();
             for (String name : names) {
@@ -151,7 +151,7 @@ public final class InMemoryClusterStateStore
 
     @Override
     public void releaseAll(Collection<Lease> leases) {
-        reached(() -> {
+        ifAvailable(() -> {
             Tables copy = committed.copy();
             Instant now = now();
             leases.forEach(lease -> copy.leases.computeIfPresent(
@@ -167,7 +167,7 @@ public final class InMemoryClusterStateStore
 
     @Override
     public int countHeld(String prefix) {
-        return reached(() -> Math.toIntExact(committed.leases.values().stream()
+        return ifAvailable(() -> Math.toIntExact(committed.leases.values().stream()
                 .filter(lease ->
                         lease.name().startsWith(prefix) && lease.expiresAt().isAfter(now()))
                 .count()));
@@ -175,7 +175,7 @@ public final class InMemoryClusterStateStore
 
     @Override
     public List<Observer> heartbeat(ObserverId id, String location, int declaredObservers) {
-        return reached(() -> {
+        return ifAvailable(() -> {
             Tables copy = committed.copy();
             Instant now = now();
             boolean isolated = Optional.ofNullable(copy.observers.get(id))
@@ -188,8 +188,8 @@ public final class InMemoryClusterStateStore
     }
 
     @Override
-    public void beat(NodeId node) {
-        reached(() -> {
+    public void recordHeartbeat(NodeId node) {
+        ifAvailable(() -> {
             Tables copy = committed.copy();
             if (copy.nodes.containsKey(node)) {
                 copy.heartbeats.put(node, now());
@@ -200,16 +200,16 @@ public final class InMemoryClusterStateStore
     }
 
     @Override
-    public Map<NodeId, Beat> newest() {
-        return reached(() -> committed.heartbeats.entrySet().stream()
+    public Map<NodeId, Heartbeat> latest() {
+        return ifAvailable(() -> committed.heartbeats.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey,
-                        sent -> new Beat(sent.getValue(), Duration.between(sent.getValue(), now())))));
+                        sent -> new Heartbeat(sent.getValue(), Duration.between(sent.getValue(), now())))));
     }
 
     @Override
-    public long prune(Duration journal, Duration observations, Duration answers, Duration operations) {
-        return reached(() -> {
+    public long prune(Duration journal, Duration observations, Duration idempotencyKeys, Duration operations) {
+        return ifAvailable(() -> {
             Tables copy = committed.copy();
             long before = rows(copy);
             Instant now = now();
@@ -218,7 +218,7 @@ public final class InMemoryClusterStateStore
                 copy.journal.pollFirstEntry();
             }
             copy.observations.removeIf(observation -> observation.recordedAt().isBefore(now.minus(observations)));
-            copy.answers.values().removeIf(answer -> answer.at().isBefore(now.minus(answers)));
+            copy.idempotencyRecords.values().removeIf(stored -> stored.at().isBefore(now.minus(idempotencyKeys)));
             copy.operations
                     .values()
                     .removeIf(operation -> operation.state().isFinal()
@@ -235,26 +235,26 @@ public final class InMemoryClusterStateStore
     private static long rows(Tables tables) {
         return (long) tables.journal.size()
                 + tables.observations.size()
-                + tables.answers.size()
+                + tables.idempotencyRecords.size()
                 + tables.operations.size()
                 + tables.leases.size();
     }
 
-    /** PostgreSQL keeps microseconds. */
+    /** PostgreSQL stores timestamps with microsecond precision. */
     private Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.MICROS);
     }
 
-    private <T> T reached(Supplier<T> call) {
-        return alone(() -> {
-            requirePresent();
+    private <T> T ifAvailable(Supplier<T> call) {
+        return withLock(() -> {
+            requireAvailable();
             return call.get();
         });
     }
 
-    private <T> T alone(Supplier<T> call) {
-        if (inside.get()) {
-            throw new IllegalStateException("a call of the store from inside another");
+    private <T> T withLock(Supplier<T> call) {
+        if (inTransaction.get()) {
+            throw new IllegalStateException("nested store calls are not allowed");
         }
         lock.lock();
         try {
@@ -264,10 +264,11 @@ public final class InMemoryClusterStateStore
         }
     }
 
-    private void requirePresent() {
-        if (away) {
+    private void requireAvailable() {
+        if (unavailable) {
             throw new StoreUnavailableException(
-                    "the cluster-state store can't be reached", new SQLNonTransientConnectionException("gone away"));
+                    "the cluster-state store is unreachable",
+                    new SQLNonTransientConnectionException("simulated outage"));
         }
     }
 }

@@ -14,7 +14,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.routing.SafetyRuleId;
@@ -25,9 +25,9 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
-import dev.holdfast.platform.store.RememberedAnswer;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.WorkloadChange;
@@ -42,7 +42,7 @@ import org.slf4j.MDC;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A change of a private copy of the twin's tables. Holds to the same rules as the constraints of the real store. */
+/** A transaction on a private copy of the in-memory tables. Enforces the same constraints as the real store. */
 final class MemoryChange extends MemoryView implements StateChange {
 
     private static final JsonMapper JSON = HoldfastJson.jsonMapper();
@@ -70,7 +70,7 @@ final class MemoryChange extends MemoryView implements StateChange {
         boolean zoneInUse = tables().nodes.values().stream()
                 .anyMatch(node ->
                         node.region().equals(region.id()) && !region.zones().contains(node.zone()));
-        require(!zoneInUse, "a zone that has nodes can't be taken from region " + region.id());
+        require(!zoneInUse, "cannot remove a zone that has nodes from region " + region.id());
         Region stored = region.withVersion(revision());
         tables().regions.put(stored.id(), stored);
         return stored;
@@ -107,19 +107,19 @@ final class MemoryChange extends MemoryView implements StateChange {
         tables().spares.remove(cluster);
         tables().traffic.remove(cluster);
         tables().routingControls.keySet().removeIf(control -> control.cluster().equals(Optional.of(cluster)));
-        tables().workloads.forget(cluster);
+        tables().workloads.deleteApplication(cluster);
         tables().clusters.remove(cluster);
     }
 
     @Override
     public Node put(Node node) {
         requireVersion("node " + node.id(), node(node.id()).map(Node::version), node.version());
-        require(cluster(node.cluster()).isPresent(), "there is no cluster " + node.cluster());
+        require(cluster(node.cluster()).isPresent(), "cluster " + node.cluster() + " does not exist");
         require(
                 region(node.region())
                         .filter(region -> region.zones().contains(node.zone()))
                         .isPresent(),
-                "there is no zone " + node.zone() + " in a region " + node.region());
+                "zone " + node.zone() + " does not exist in region " + node.region());
         Node stored = node.withVersion(revision());
         tables().nodes.put(stored.id(), stored);
         return stored;
@@ -148,10 +148,10 @@ final class MemoryChange extends MemoryView implements StateChange {
     @Override
     public NodeHealth put(NodeHealth health) {
         requireVersion("health of " + health.node(), health(health.node()).map(NodeHealth::version), health.version());
-        require(node(health.node()).isPresent(), "there is no node " + health.node());
+        require(node(health.node()).isPresent(), "node " + health.node() + " does not exist");
         require(
                 health.status() == HealthStatus.UNKNOWN || health.decided().equals(Optional.of(health.status())),
-                "a status other than UNKNOWN is what a quorum decided last");
+                "a status other than UNKNOWN must equal the last quorum decision");
         NodeHealth stored = new NodeHealth(
                 health.node(),
                 health.status(),
@@ -171,7 +171,7 @@ final class MemoryChange extends MemoryView implements StateChange {
                 "traffic of " + traffic.cluster(),
                 traffic(traffic.cluster()).map(ClusterTraffic::version),
                 traffic.version());
-        require(cluster(traffic.cluster()).isPresent(), "there is no cluster " + traffic.cluster());
+        require(cluster(traffic.cluster()).isPresent(), "cluster " + traffic.cluster() + " does not exist");
         ClusterTraffic stored = traffic.withVersion(revision());
         tables().traffic.put(stored.cluster(), stored);
         return stored;
@@ -183,36 +183,38 @@ final class MemoryChange extends MemoryView implements StateChange {
                 "spares of " + spares.cluster(),
                 spares(spares.cluster()).map(ClusterSpares::version),
                 spares.version());
-        require(cluster(spares.cluster()).isPresent(), "there is no cluster " + spares.cluster());
+        require(cluster(spares.cluster()).isPresent(), "cluster " + spares.cluster() + " does not exist");
         ClusterSpares stored = spares.withVersion(revision());
         tables().spares.put(stored.cluster(), stored);
         return stored;
     }
 
     @Override
-    public ClusterPrimary put(ClusterPrimary primary) {
+    public ClusterPrimary put(ClusterPrimary requirePrimary) {
         requireVersion(
-                "primary of " + primary.cluster(),
-                primary(primary.cluster()).map(ClusterPrimary::version),
-                primary.version());
-        require(cluster(primary.cluster()).isPresent(), "there is no cluster " + primary.cluster());
-        ClusterPrimary stored = primary.withVersion(revision());
+                "primary of " + requirePrimary.cluster(),
+                primary(requirePrimary.cluster()).map(ClusterPrimary::version),
+                requirePrimary.version());
+        require(
+                cluster(requirePrimary.cluster()).isPresent(),
+                "cluster " + requirePrimary.cluster() + " does not exist");
+        ClusterPrimary stored = requirePrimary.withVersion(revision());
         tables().primaries.put(stored.cluster(), stored);
         return stored;
     }
 
     @Override
-    public PauseEverywhere put(PauseEverywhere pause) {
-        requireVersion("the pause everywhere", pauseEverywhere().map(PauseEverywhere::version), pause.version());
-        PauseEverywhere stored = pause.withVersion(revision());
-        tables().pauseEverywhere = Optional.of(stored);
+    public GlobalPause put(GlobalPause pause) {
+        requireVersion("global pause", globalPause().map(GlobalPause::version), pause.version());
+        GlobalPause stored = pause.withVersion(revision());
+        tables().globalPause = Optional.of(stored);
         return stored;
     }
 
     @Override
-    public void resumeEverywhere() {
+    public void deleteGlobalPause() {
         requireRecorded();
-        tables().pauseEverywhere = Optional.empty();
+        tables().globalPause = Optional.empty();
     }
 
     @Override
@@ -223,11 +225,11 @@ final class MemoryChange extends MemoryView implements StateChange {
                 control.version());
         require(
                 region(control.id().region()).isPresent(),
-                "there is no region " + control.id().region());
+                "region " + control.id().region() + " does not exist");
         require(
                 control.id().cluster().isEmpty()
                         || control.id().cluster().flatMap(this::cluster).isPresent(),
-                "there is no cluster for the routing control " + control.id());
+                "the cluster of routing control " + control.id() + " does not exist");
         RoutingControl stored = control.withVersion(revision());
         tables().routingControls.put(stored.id(), stored);
         return stored;
@@ -256,7 +258,7 @@ final class MemoryChange extends MemoryView implements StateChange {
                 "evacuation " + evacuation.id(),
                 Optional.ofNullable(tables().evacuations.get(evacuation.id())).map(Evacuation::version),
                 evacuation.version());
-        require(region(evacuation.region()).isPresent(), "there is no region " + evacuation.region());
+        require(region(evacuation.region()).isPresent(), "region " + evacuation.region() + " does not exist");
         Evacuation stored = evacuation.withVersion(revision());
         tables().evacuations.put(stored.id(), stored);
         return stored;
@@ -264,10 +266,10 @@ final class MemoryChange extends MemoryView implements StateChange {
 
     @Override
     public WorkloadChange workloads() {
-        return new MemoryWorkloads(tables().workloads, new MemoryWorkloads.Guard() {
+        return new MemoryWorkloads(tables().workloads, new MemoryWorkloads.WriteValidator() {
             @Override
-            public Revision next(String what, Optional<Revision> stored, Revision given) {
-                requireVersion(what, stored, given);
+            public Revision nextVersion(String resource, Optional<Revision> stored, Revision given) {
+                requireVersion(resource, stored, given);
                 return revision();
             }
 
@@ -277,8 +279,8 @@ final class MemoryChange extends MemoryView implements StateChange {
             }
 
             @Override
-            public void require(boolean holds, String otherwise) {
-                MemoryChange.require(holds, otherwise);
+            public void require(boolean condition, String message) {
+                MemoryChange.require(condition, message);
             }
 
             @Override
@@ -324,8 +326,10 @@ final class MemoryChange extends MemoryView implements StateChange {
 
     @Override
     public void put(NodeOpinion opinion) {
-        require(tables().observers.containsKey(opinion.observer()), "there is no observer " + opinion.observer());
-        require(node(opinion.node()).isPresent(), "there is no node " + opinion.node());
+        require(
+                tables().observers.containsKey(opinion.observer()),
+                "observer " + opinion.observer() + " does not exist");
+        require(node(opinion.node()).isPresent(), "node " + opinion.node() + " does not exist");
         NodeOpinion stored = new NodeOpinion(
                 opinion.observer(),
                 opinion.node(),
@@ -345,7 +349,7 @@ final class MemoryChange extends MemoryView implements StateChange {
 
     @Override
     public void markIsolated(ObserverId observer, boolean isolated) {
-        require(!isolated || tables().observers.containsKey(observer), "there is no observer " + observer);
+        require(!isolated || tables().observers.containsKey(observer), "observer " + observer + " does not exist");
         tables().observers
                 .computeIfPresent(
                         observer,
@@ -359,27 +363,27 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public void forget(ObserverId observer) {
+    public void deleteObserver(ObserverId observer) {
         tables().observers.remove(observer);
         tables().opinions.values().removeIf(opinion -> opinion.observer().equals(observer));
     }
 
     @Override
-    public void remember(RememberedAnswer answer) {
-        RememberedAnswer stored = new RememberedAnswer(
-                answer.service(),
-                answer.key(),
-                answer.requestDigest(),
-                answer.status(),
-                answer.headers(),
-                answer.body(),
-                asStored(answer.at()));
-        tables().answers.put(new Tables.AnswerKey(stored.service(), stored.key()), stored);
+    public void putIdempotencyRecord(IdempotencyRecord response) {
+        IdempotencyRecord stored = new IdempotencyRecord(
+                response.service(),
+                response.key(),
+                response.requestDigest(),
+                response.status(),
+                response.headers(),
+                response.body(),
+                asStored(response.at()));
+        tables().idempotencyRecords.put(new Tables.IdempotencyKey(stored.service(), stored.key()), stored);
     }
 
     @Override
     public void advanceCursor(String consumer, Revision to) {
-        tables().cursors.merge(consumer, to, (held, asked) -> asked.isAfter(held) ? asked : held);
+        tables().cursors.merge(consumer, to, (held, requested) -> requested.isAfter(held) ? requested : held);
     }
 
     @Override
@@ -387,30 +391,30 @@ final class MemoryChange extends MemoryView implements StateChange {
         Optional<Lease> newest = Optional.ofNullable(tables().leases.get(lease.name()));
         if (newest.filter(held -> held.holder().equals(lease.holder()) && held.fencingToken() == lease.fencingToken())
                 .isEmpty()) {
-            throw new LeaseLostException("lease " + lease.name() + " with token " + lease.fencingToken() + " of "
-                    + lease.holder() + " is not the newest one granted");
+            throw new LeaseLostException("lease " + lease.name() + " (holder " + lease.holder() + ", token "
+                    + lease.fencingToken() + ") is no longer the latest grant");
         }
     }
 
-    private void requireVersion(String what, Optional<Revision> stored, Revision given) {
+    private void requireVersion(String resource, Optional<Revision> stored, Revision given) {
         requireRecorded();
         Revision version = stored.orElse(Revision.NONE);
         if (!version.equals(given)) {
-            throw new StaleVersionException(what + " is at version " + version + ", not " + given);
+            throw new StaleVersionException(resource + " is at version " + version + " (expected " + given + ")");
         }
     }
 
     private void requireRecorded() {
-        require(revision().isAfter(before), "record the event that explains the change first");
+        require(revision().isAfter(before), "record a journal event before modifying the state");
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalStateException(otherwise);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalStateException(message);
         }
     }
 
-    /** PostgreSQL keeps microseconds. */
+    /** PostgreSQL stores timestamps with microsecond precision. */
     private static Instant asStored(Instant given) {
         return given.truncatedTo(ChronoUnit.MICROS);
     }

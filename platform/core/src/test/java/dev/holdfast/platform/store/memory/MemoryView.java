@@ -13,7 +13,7 @@ import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.topology.Cluster;
@@ -23,7 +23,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
-import dev.holdfast.platform.store.RememberedAnswer;
+import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.WorkloadView;
 import java.time.Duration;
@@ -36,7 +36,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A view of the twin's tables, valid until {@link #close}. */
+/** A view of the in-memory tables, valid until {@link #close}. */
 class MemoryView implements StateView, AutoCloseable {
 
     private final Tables tables;
@@ -52,7 +52,7 @@ class MemoryView implements StateView, AutoCloseable {
 
     final Tables tables() {
         if (!open) {
-            throw new IllegalStateException("a view of the store is valid only inside the call that gave it");
+            throw new IllegalStateException("a store view is valid only during the call that provided it");
         }
         return tables;
     }
@@ -111,9 +111,9 @@ class MemoryView implements StateView, AutoCloseable {
 
     @Override
     public List<Node> nodes(Collection<NodeId> ids) {
-        Set<NodeId> wanted = Set.copyOf(ids);
+        Set<NodeId> requested = Set.copyOf(ids);
         return tables().nodes.values().stream()
-                .filter(node -> wanted.contains(node.id()))
+                .filter(node -> requested.contains(node.id()))
                 .toList();
     }
 
@@ -165,8 +165,8 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
-    public Optional<PauseEverywhere> pauseEverywhere() {
-        return tables().pauseEverywhere;
+    public Optional<GlobalPause> globalPause() {
+        return tables().globalPause;
     }
 
     @Override
@@ -188,7 +188,7 @@ class MemoryView implements StateView, AutoCloseable {
 
     @Override
     public WorkloadView workloads() {
-        return new MemoryWorkloads(tables().workloads, new MemoryWorkloads.NoChange());
+        return new MemoryWorkloads(tables().workloads, new MemoryWorkloads.ReadOnlyValidator());
     }
 
     @Override
@@ -222,25 +222,25 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
-    public List<NodeOpinion> opinionsOnDoubtful() {
-        Set<NodeId> doubtful = opinions().stream()
+    public List<NodeOpinion> opinionsOnSuspectNodes() {
+        Set<NodeId> suspects = opinions().stream()
                 .filter(opinion -> opinion.opinion() == Opinion.DOWN)
                 .map(NodeOpinion::node)
                 .collect(Collectors.toSet());
         return opinions().stream()
-                .filter(opinion -> doubtful.contains(opinion.node()))
+                .filter(opinion -> suspects.contains(opinion.node()))
                 .toList();
     }
 
     @Override
-    public Optional<List<JournalEvent>> eventsAfter(Revision held, int limit) {
-        if (held.equals(revision())) {
+    public Optional<List<JournalEvent>> eventsAfter(Revision known, int limit) {
+        if (known.equals(revision())) {
             return Optional.of(List.of());
         }
-        List<JournalEvent> events = tables().journal.tailMap(held, false).values().stream()
+        List<JournalEvent> events = tables().journal.tailMap(known, false).values().stream()
                 .limit(limit)
                 .toList();
-        boolean complete = !events.isEmpty() && events.getFirst().revision().equals(held.next());
+        boolean complete = !events.isEmpty() && events.getFirst().revision().equals(known.next());
         return complete ? Optional.of(events) : Optional.empty();
     }
 
@@ -283,8 +283,8 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
-    public Optional<RememberedAnswer> rememberedAnswer(String service, String key) {
-        return Optional.ofNullable(tables().answers.get(new Tables.AnswerKey(service, key)));
+    public Optional<IdempotencyRecord> idempotencyRecord(String service, String key) {
+        return Optional.ofNullable(tables().idempotencyRecords.get(new Tables.IdempotencyKey(service, key)));
     }
 
     @Override

@@ -18,10 +18,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The twin's applications and where they run. */
+/** The applications and their placement in the in-memory store. */
 final class MemoryWorkloads implements WorkloadChange {
 
-    /** What is held; a change works on a {@link #copy}. */
+    /** The stored data. A transaction works on a {@link #copy}. */
     static final class Tables {
 
         final NavigableMap<HostId, Host> hosts = new TreeMap<>();
@@ -43,44 +43,44 @@ final class MemoryWorkloads implements WorkloadChange {
             return copy;
         }
 
-        void forget(ClusterId application) {
+        void deleteApplication(ClusterId application) {
             applications.remove(application);
             deployments.values().removeIf(deployment -> deployment.application().equals(application));
             scales.values().removeIf(scale -> scale.application().equals(application));
         }
     }
 
-    /** What every write within a change has to pass. */
-    interface Guard {
+    /** Validates each write in a transaction. */
+    interface WriteValidator {
 
-        /** Compares the versions, and returns the next one. */
-        Revision next(String what, Optional<Revision> stored, Revision given);
+        /** Compares the versions and returns the new version. */
+        Revision nextVersion(String resource, Optional<Revision> stored, Revision given);
 
         void requireRecorded();
 
-        void require(boolean holds, String otherwise);
+        void require(boolean condition, String message);
 
         boolean hasRegion(Host host);
 
         boolean hasCluster(ClusterId cluster);
     }
 
-    /** Of a view, through which nothing is written. */
-    static final class NoChange implements Guard {
+    /** Rejects all writes; used by views. */
+    static final class ReadOnlyValidator implements WriteValidator {
 
         @Override
-        public Revision next(String what, Optional<Revision> stored, Revision given) {
-            throw new IllegalStateException("a view doesn't change " + what);
+        public Revision nextVersion(String resource, Optional<Revision> stored, Revision given) {
+            throw new IllegalStateException("a read-only view cannot modify " + resource);
         }
 
         @Override
         public void requireRecorded() {
-            throw new IllegalStateException("a view deletes nothing");
+            throw new IllegalStateException("a read-only view cannot delete");
         }
 
         @Override
-        public void require(boolean holds, String otherwise) {
-            throw new IllegalStateException(otherwise);
+        public void require(boolean condition, String message) {
+            throw new IllegalStateException(message);
         }
 
         @Override
@@ -95,11 +95,11 @@ final class MemoryWorkloads implements WorkloadChange {
     }
 
     private final Tables tables;
-    private final Guard guard;
+    private final WriteValidator validator;
 
-    MemoryWorkloads(Tables tables, Guard guard) {
+    MemoryWorkloads(Tables tables, WriteValidator validator) {
         this.tables = tables;
-        this.guard = guard;
+        this.validator = validator;
     }
 
     @Override
@@ -147,10 +147,11 @@ final class MemoryWorkloads implements WorkloadChange {
     @Override
     public Scale put(Scale scale) {
         String key = scale.application() + "/" + scale.region();
-        Scale next = scale.withVersion(guard.next(
+        Scale next = scale.withVersion(validator.nextVersion(
                 "scale " + key, Optional.ofNullable(tables.scales.get(key)).map(Scale::version), scale.version()));
-        guard.require(
-                tables.applications.containsKey(scale.application()), "there is no application " + scale.application());
+        validator.require(
+                tables.applications.containsKey(scale.application()),
+                "application " + scale.application() + " does not exist");
         tables.scales.put(key, next);
         return next;
     }
@@ -183,7 +184,7 @@ final class MemoryWorkloads implements WorkloadChange {
     @Override
     public PodSet put(PodSet pods) {
         String key = key(pods);
-        PodSet next = pods.withVersion(guard.next(
+        PodSet next = pods.withVersion(validator.nextVersion(
                 "pods " + key, Optional.ofNullable(tables.podSets.get(key)).map(PodSet::version), pods.version()));
         tables.podSets.put(key, next);
         return next;
@@ -191,23 +192,23 @@ final class MemoryWorkloads implements WorkloadChange {
 
     @Override
     public void delete(PodSet pods) {
-        guard.requireRecorded();
+        validator.requireRecorded();
         tables.podSets.remove(key(pods));
     }
 
     @Override
     public Host put(Host host) {
-        Host next =
-                host.withVersion(guard.next("host " + host.id(), host(host.id()).map(Host::version), host.version()));
-        guard.require(guard.hasRegion(host), "there is no region " + host.region());
+        Host next = host.withVersion(
+                validator.nextVersion("host " + host.id(), host(host.id()).map(Host::version), host.version()));
+        validator.require(validator.hasRegion(host), "region " + host.region() + " does not exist");
         tables.hosts.put(next.id(), next);
         return next;
     }
 
     @Override
     public void delete(HostId host) {
-        guard.requireRecorded();
-        guard.require(
+        validator.requireRecorded();
+        validator.require(
                 tables.instances.values().stream()
                         .noneMatch(instance -> instance.host().equals(host)),
                 "host " + host + " still has instances");
@@ -216,52 +217,53 @@ final class MemoryWorkloads implements WorkloadChange {
 
     @Override
     public Application put(Application application) {
-        Application next = application.withVersion(guard.next(
+        Application next = application.withVersion(validator.nextVersion(
                 "application " + application.cluster(),
                 application(application.cluster()).map(Application::version),
                 application.version()));
-        guard.require(guard.hasCluster(next.cluster()), "there is no cluster " + next.cluster());
+        validator.require(validator.hasCluster(next.cluster()), "cluster " + next.cluster() + " does not exist");
         tables.applications.put(next.cluster(), next);
         return next;
     }
 
     @Override
     public void delete(ClusterId application) {
-        guard.requireRecorded();
-        tables.forget(application);
+        validator.requireRecorded();
+        tables.deleteApplication(application);
     }
 
     @Override
     public Deployment put(Deployment deployment) {
-        Deployment next = deployment.withVersion(guard.next(
+        Deployment next = deployment.withVersion(validator.nextVersion(
                 "deployment " + deployment.id(),
                 deployment(deployment.application(), deployment.number()).map(Deployment::version),
                 deployment.version()));
-        guard.require(application(next.application()).isPresent(), "there is no application " + next.application());
+        validator.require(
+                application(next.application()).isPresent(), "application " + next.application() + " does not exist");
         tables.deployments.put(next.id(), next);
         return next;
     }
 
     @Override
     public Instance put(Instance instance) {
-        Instance next = instance.withVersion(guard.next(
+        Instance next = instance.withVersion(validator.nextVersion(
                 "instance " + instance.node(),
                 Optional.ofNullable(tables.instances.get(instance.node())).map(Instance::version),
                 instance.version()));
-        guard.require(host(next.host()).isPresent(), "there is no host " + next.host());
-        guard.require(
+        validator.require(host(next.host()).isPresent(), "host " + next.host() + " does not exist");
+        validator.require(
                 tables.instances.values().stream()
                         .noneMatch(other -> !other.node().equals(next.node())
                                 && other.host().equals(next.host())
                                 && other.port() == next.port()),
-                "port " + next.port() + " of " + next.host() + " is taken");
+                "port " + next.port() + " of " + next.host() + " is already in use");
         tables.instances.put(next.node(), next);
         return next;
     }
 
     @Override
     public void deleteInstance(NodeId node) {
-        guard.requireRecorded();
+        validator.requireRecorded();
         tables.instances.remove(node);
     }
 }

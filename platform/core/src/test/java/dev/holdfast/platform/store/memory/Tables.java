@@ -12,7 +12,7 @@ import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.PauseEverywhere;
+import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.routing.SafetyRule;
@@ -24,8 +24,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
-import dev.holdfast.platform.store.RememberedAnswer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +36,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** All that the twin holds. Once committed it is never written again: a change works on a {@link #copy}. */
+/** All data of the in-memory store. A committed instance is never modified; a transaction works on a {@link #copy}. */
 final class Tables {
 
     Revision revision = Revision.NONE;
@@ -47,7 +47,7 @@ final class Tables {
     final NavigableMap<ClusterId, ClusterPrimary> primaries = new TreeMap<>();
     final NavigableMap<ClusterId, ClusterSpares> spares = new TreeMap<>();
     final NavigableMap<ClusterId, ClusterTraffic> traffic = new TreeMap<>();
-    Optional<PauseEverywhere> pauseEverywhere = Optional.empty();
+    Optional<GlobalPause> globalPause = Optional.empty();
     final NavigableMap<RoutingControlId, RoutingControl> routingControls = new TreeMap<>();
     final NavigableMap<SafetyRuleId, SafetyRule> safetyRules = new TreeMap<>();
     final NavigableMap<EvacuationId, Evacuation> evacuations = new TreeMap<>();
@@ -58,24 +58,24 @@ final class Tables {
     final List<Observation> observations = new ArrayList<>();
     final NavigableMap<Revision, JournalEvent> journal = new TreeMap<>();
     final Map<OperationId, Operation> operations = new HashMap<>();
-    final Map<AnswerKey, RememberedAnswer> answers = new HashMap<>();
+    final Map<IdempotencyKey, IdempotencyRecord> idempotencyRecords = new HashMap<>();
     final Map<String, Revision> cursors = new HashMap<>();
     final Map<String, Lease> leases = new HashMap<>();
 
     record OpinionKey(NodeId node, ObserverId observer) implements Comparable<OpinionKey> {
 
-        private static final Comparator<OpinionKey> ORDER =
+        private static final Comparator<OpinionKey> COMPARATOR =
                 Comparator.comparing(OpinionKey::node).thenComparing(OpinionKey::observer);
 
         @Override
         public int compareTo(OpinionKey other) {
-            return ORDER.compare(this, other);
+            return COMPARATOR.compare(this, other);
         }
     }
 
     record Observation(NodeOpinion opinion, Instant recordedAt) {}
 
-    record AnswerKey(String service, String key) {}
+    record IdempotencyKey(String service, String key) {}
 
     Tables copy() {
         Tables copy = new Tables();
@@ -87,7 +87,7 @@ final class Tables {
         copy.primaries.putAll(primaries);
         copy.spares.putAll(spares);
         copy.traffic.putAll(traffic);
-        copy.pauseEverywhere = pauseEverywhere;
+        copy.globalPause = globalPause;
         copy.routingControls.putAll(routingControls);
         copy.safetyRules.putAll(safetyRules);
         copy.evacuations.putAll(evacuations);
@@ -98,7 +98,7 @@ final class Tables {
         copy.observations.addAll(observations);
         copy.journal.putAll(journal);
         copy.operations.putAll(operations);
-        copy.answers.putAll(answers);
+        copy.idempotencyRecords.putAll(idempotencyRecords);
         copy.cursors.putAll(cursors);
         copy.leases.putAll(leases);
         return copy;

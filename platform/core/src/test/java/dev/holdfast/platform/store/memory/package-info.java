@@ -1,4 +1,4 @@
-/** The in-memory twin of the cluster-state store, for tests. */
+/** An in-memory implementation of the cluster-state store, for tests. */
 @NullMarked
 package dev.holdfast.platform.store.memory;
 

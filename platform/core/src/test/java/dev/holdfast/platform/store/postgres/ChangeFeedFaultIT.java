@@ -13,64 +13,64 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The change feed when its connection ends, and when others notify on its channel. */
+/** Tests the change feed with terminated connections and foreign notifications on its channel. */
 @Tag("system")
-class ChangeFeedFaultIT extends StoreFaults {
+class ChangeFeedFaultIT extends StoreFaultTestBase {
 
     @Test
-    void theFeedConnectsAgainWhenItsConnectionIsEnded() throws Exception {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(server.database("postgres"))) {
+    void reconnectsAfterConnectionIsTerminated() throws Exception {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(server.database("postgres"))) {
             ClusterStateStore store = opened.store();
             Revision first = declareRegion(store, "north");
-            assertThat(awaitThrough(store, Revision.NONE)).isEqualTo(first);
-            long contacts = store.contacts();
+            assertThat(awaitRevisionAfter(store, Revision.NONE)).isEqualTo(first);
+            long connectionCount = store.connectionCount();
 
             server.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
                     + " WHERE application_name LIKE '%change feed'");
             Revision second = declareRegion(store, "south");
 
-            assertThat(awaitThrough(store, first)).isEqualTo(second);
-            await().atMost(RECOVERY).until(() -> store.contacts() > contacts);
+            assertThat(awaitRevisionAfter(store, first)).isEqualTo(second);
+            await().atMost(RECOVERY_TIMEOUT).until(() -> store.connectionCount() > connectionCount);
         }
     }
 
     @Test
-    void theFeedNeedsNoPasswordWhereTheServerAsksForNone() throws Exception {
+    void connectsWithoutPasswordUnderTrustAuthentication() throws Exception {
         PostgresForTests.Database trusting =
                 new PostgresForTests.Database(server.database("postgres").url(), "postgres", "");
-        try (StoreOnPostgres opened = StoreOnPostgres.open(trusting)) {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(trusting)) {
             Revision first = declareRegion(opened.store(), "north");
 
-            assertThat(awaitThrough(opened.store(), Revision.NONE)).isEqualTo(first);
+            assertThat(awaitRevisionAfter(opened.store(), Revision.NONE)).isEqualTo(first);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", ", 'junk'", ", '-1'", ", '999999999999'", ", '99999999999999999999'"})
-    void theFeedOutlivesNotificationsOfOthers(String payload) throws Exception {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(server.database("postgres"))) {
+    void toleratesForeignNotifications(String payload) throws Exception {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(server.database("postgres"))) {
             ClusterStateStore store = opened.store();
             Revision first = declareRegion(store, "north");
-            assertThat(awaitThrough(store, Revision.NONE)).isEqualTo(first);
-            long contacts = store.contacts();
+            assertThat(awaitRevisionAfter(store, Revision.NONE)).isEqualTo(first);
+            long connectionCount = store.connectionCount();
 
             server.execute("NOTIFY " + ChangeFeed.CHANNEL + payload);
             Revision second = declareRegion(store, "south");
 
-            assertThat(awaitThrough(store, first)).isEqualTo(second);
-            assertThat(store.contacts()).isEqualTo(contacts);
+            assertThat(awaitRevisionAfter(store, first)).isEqualTo(second);
+            assertThat(store.connectionCount()).isEqualTo(connectionCount);
         }
     }
 
     @Test
-    void theFeedOutlivesAnUnexpectedFailure() throws Exception {
+    void recoversFromUnexpectedException() throws Exception {
         PostgresForTests.Database database = server.database("postgres");
         AtomicBoolean failed = new AtomicBoolean();
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database);
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database);
                 ChangeFeed feed = new ChangeFeed(
                         () -> {
                             if (failed.compareAndSet(false, true)) {
-                                throw new IllegalStateException("on purpose");
+                                throw new IllegalStateException("injected failure");
                             }
                             return database.connect();
                         },
@@ -78,7 +78,7 @@ class ChangeFeedFaultIT extends StoreFaults {
                         Thread.ofVirtual().factory())) {
             Revision first = declareRegion(opened.store(), "north");
 
-            Revision seen = await().atMost(RECOVERY)
+            Revision seen = await().atMost(RECOVERY_TIMEOUT)
                     .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
                     .until(() -> feed.awaitAfter(Revision.NONE, Duration.ofSeconds(5)), first::equals);
 
@@ -88,15 +88,15 @@ class ChangeFeedFaultIT extends StoreFaults {
     }
 
     @Test
-    void aLostNotificationCostsOnePoll() throws Exception {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(server.database("postgres"))) {
+    void detectsChangeByPollingWhenNotificationIsLost() throws Exception {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(server.database("postgres"))) {
             ClusterStateStore store = opened.store();
             Revision first = declareRegion(store, "north");
-            assertThat(awaitThrough(store, Revision.NONE)).isEqualTo(first);
+            assertThat(awaitRevisionAfter(store, Revision.NONE)).isEqualTo(first);
 
             server.execute("UPDATE revision_counter SET value = value + 1");
 
-            assertThat(awaitThrough(store, first)).isEqualTo(first.next());
+            assertThat(awaitRevisionAfter(store, first)).isEqualTo(first.next());
         }
     }
 }

@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Changes are announced, not found by looking: for a feed whose clock stands still no poll is ever due. Were the
- * notifications dead, the poll would hide it everywhere else, at the cost of a second for each change.
+ * Verifies that changes arrive by notification. The feed's clock is frozen, so it never polls. In all other tests,
+ * polling would hide broken notifications at a cost of one second per change.
  */
 @Timeout(120)
 class ChangeFeedNotificationIT {
 
     @Test
-    void aChangeReachesAReplicaByItsNotification() {
+    void deliversChangeToReplicaByNotification() {
         PostgresForTests.Database database = PostgresForTests.freshDatabase();
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database);
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database);
                 ChangeFeed feed = new ChangeFeed(
                         database::connect, () -> 0L, Thread.ofVirtual().factory());
                 ClusterStateReplica replica = new ClusterStateReplica(
-                        opened.storeOn(feed),
+                        opened.storeWith(feed),
                         ClusterState.EMPTY,
                         Thread.ofVirtual().factory())) {
             Revision first = change(opened.store());

@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** A process that stops in the middle of a change until it is sent a line. */
+/** A process that blocks in the middle of a transaction until it receives a line on standard input. */
 final class FrozenClient {
 
     static final String HOLDING = "frozen-client: holding";
 
-    static final String THROWN_OUT = "frozen-client: thrown out";
+    static final String ABORTED = "frozen-client: aborted";
 
     private FrozenClient() {}
 
@@ -38,7 +38,7 @@ final class FrozenClient {
 
     public static void main(String[] address) {
         PostgresForTests.Database database = new PostgresForTests.Database(address[0], address[1], address[2]);
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database)) {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database)) {
             Revision unexpected = opened.store().change(change -> {
                 Revision recorded = change.record(entry(EventType.OBSERVER_LOST));
                 change.put(region("half-way", "a"));
@@ -52,7 +52,7 @@ final class FrozenClient {
             });
             System.out.println("frozen-client: committed " + unexpected);
         } catch (StoreUnavailableException e) {
-            System.out.println(THROWN_OUT);
+            System.out.println(ABORTED);
         }
     }
 }

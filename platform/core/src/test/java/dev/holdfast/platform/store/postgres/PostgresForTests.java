@@ -14,14 +14,14 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A real PostgreSQL for tests: one server a JVM, started by the first who asks and stopped when the JVM ends.
+ * A real PostgreSQL server for tests. Each JVM has one server, which starts on first use and stops when the JVM exits.
  *
- * <p>The system property {@value #SWITCH} picks it: {@code testcontainers}, {@code embedded}, or {@code auto} (default):
- * Testcontainers where a Docker engine answers, else the embedded server.
+ * <p>The system property {@code holdfast.test.postgres} selects {@code testcontainers}, {@code embedded} or
+ * {@code auto} (default), which uses Testcontainers if Docker is available and otherwise the embedded server.
  */
 public final class PostgresForTests {
 
-    public static final String SWITCH = "holdfast.test.postgres";
+    public static final String MODE_PROPERTY = "holdfast.test.postgres";
 
     private static final DockerImageName IMAGE = DockerImageName.parse("postgres:18-alpine");
 
@@ -33,10 +33,12 @@ public final class PostgresForTests {
 
     private PostgresForTests() {}
 
-    /** Where a database is. */
+    /** The connection settings of a database. */
     public record Database(String url, String username, String password) {
 
-        /** Makes it the store of a Spring test, from a {@code @DynamicPropertySource} method. */
+        /**
+         * Registers the database as the store of a Spring test. Call it from a {@code @DynamicPropertySource} method.
+         */
         public void register(DynamicPropertyRegistry registry) {
             registry.add("spring.datasource.url", () -> url);
             registry.add("spring.datasource.username", () -> username);
@@ -48,7 +50,7 @@ public final class PostgresForTests {
         }
     }
 
-    /** Makes a new, empty database: no tables yet. */
+    /** Creates a new database without tables. */
     public static Database freshDatabase() {
         String name = "test_" + DATABASES.incrementAndGet();
         Database postgres = Server.SHARED.database(USER);
@@ -56,24 +58,24 @@ public final class PostgresForTests {
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE " + name);
         } catch (SQLException e) {
-            throw new IllegalStateException("PostgreSQL for tests made no database", e);
+            throw new IllegalStateException("cannot create a test database", e);
         }
         return Server.SHARED.database(name);
     }
 
     private static boolean useTestcontainers() {
-        String wanted = System.getProperty(SWITCH, "auto");
-        return switch (wanted) {
+        String mode = System.getProperty(MODE_PROPERTY, "auto");
+        return switch (mode) {
             case "testcontainers" -> true;
             case "embedded" -> false;
             case "auto" -> DockerClientFactory.instance().isDockerAvailable();
             default ->
                 throw new IllegalArgumentException(
-                        SWITCH + " is auto, embedded or testcontainers, not \"" + wanted + "\"");
+                        MODE_PROPERTY + " must be auto, embedded or testcontainers (got \"" + mode + "\")");
         };
     }
 
-    /** Holds the address of the server, whose first use starts it. */
+    /** The address of the server, which starts on first use. */
     private record Server(String host, int port) {
 
         static final Server SHARED = useTestcontainers() ? container() : embedded();
@@ -82,7 +84,7 @@ public final class PostgresForTests {
             return new Database("jdbc:postgresql://" + host + ":" + port + "/" + name, USER, PASSWORD);
         }
 
-        @SuppressWarnings("resource") // Testcontainers removes it when the JVM ends.
+        @SuppressWarnings("resource") // Testcontainers removes the container when the JVM exits.
         private static Server container() {
             PostgreSQLContainer container =
                     new PostgreSQLContainer(IMAGE).withUsername(USER).withPassword(PASSWORD);
@@ -90,15 +92,15 @@ public final class PostgresForTests {
             return new Server(container.getHost(), container.getMappedPort(PostgreSQLContainer.POSTGRESQL_PORT));
         }
 
-        @SuppressWarnings("resource") // It stops itself when the JVM ends.
+        @SuppressWarnings("resource") // The server stops when the JVM exits.
         private static Server embedded() {
             try {
                 EmbeddedPostgres server = EmbeddedPostgres.builder()
-                        .setDataDirectory(FolderInMemory.create("holdfast-"))
+                        .setDataDirectory(InMemoryTempDirFactory.create("holdfast-"))
                         .start();
                 return new Server("127.0.0.1", server.getPort());
             } catch (IOException e) {
-                throw new UncheckedIOException("the embedded PostgreSQL didn't start", e);
+                throw new UncheckedIOException("the embedded PostgreSQL server failed to start", e);
             }
         }
     }

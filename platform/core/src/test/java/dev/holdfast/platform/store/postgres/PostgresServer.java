@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/** A PostgreSQL server of its own, for tests that do it harm: a process that can be killed, frozen, cloned and promoted. */
+/** A dedicated PostgreSQL server for destructive tests. It can be killed, frozen, cloned and promoted. */
 public final class PostgresServer implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String USER = "postgres";
 
@@ -37,13 +37,13 @@ public final class PostgresServer implements AutoCloseable {
         this.port = port;
     }
 
-    /** Makes an empty server, not yet started. */
+    /** Initializes an empty server without starting it. */
     public static PostgresServer create(Path data) throws IOException, InterruptedException {
         run("initdb", "-D", data.toString(), "-U", USER, "-A", "trust", "-E", "UTF8", "--no-sync");
         return configured(data);
     }
 
-    /** Copies this server, which must be stopped, to one that will replicate from it. */
+    /** Copies this server, which must be stopped, to a new standby that replicates from it. */
     public PostgresServer cloneAsStandby(Path copy) throws IOException {
         copyTree(data, copy);
         PostgresServer standby = configured(copy);
@@ -63,7 +63,7 @@ public final class PostgresServer implements AutoCloseable {
         Files.writeString(data.resolve("postgresql.conf"), "\n" + lines + "\n", StandardOpenOption.APPEND);
     }
 
-    /** Starts the server and waits until it answers. */
+    /** Starts the server and waits until it accepts connections. */
     public void start() throws IOException {
         postmaster = new ProcessBuilder(command("postgres", "-D", data.toString()))
                 .redirectErrorStream(true)
@@ -71,44 +71,44 @@ public final class PostgresServer implements AutoCloseable {
                         data.resolveSibling(data.getFileName() + ".log").toFile()))
                 .start();
         PostgresForTests.Database database = database("postgres");
-        Awaitility.await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+        Awaitility.await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
             try (Connection connection = database.connect()) {
                 return connection.isValid(5);
             }
         });
     }
 
-    /** Ends the server and every connection at once, as a loss of power would. */
+    /** Kills the server and all backends immediately, as a power failure would. */
     public void kill() {
-        List<ProcessHandle> all = family(running()).toList();
+        List<ProcessHandle> all = processTree(runningPostmaster()).toList();
         all.forEach(ProcessHandle::destroyForcibly);
-        Awaitility.await().atMost(PATIENCE).until(() -> all.stream().noneMatch(ProcessHandle::isAlive));
+        Awaitility.await().atMost(TIMEOUT).until(() -> all.stream().noneMatch(ProcessHandle::isAlive));
     }
 
-    /** Ends the server in good order. */
+    /** Shuts the server down cleanly. */
     public void stop() throws InterruptedException, IOException {
         run("pg_ctl", "stop", "-D", data.toString(), "-m", "fast", "-w");
-        running().waitFor();
+        runningPostmaster().waitFor();
     }
 
     void promote() throws InterruptedException, IOException {
         run("pg_ctl", "promote", "-D", data.toString(), "-w");
     }
 
-    /** Freezes or thaws every process of the server. */
+    /** Sends a signal, such as STOP or CONT, to every process of the server. */
     void signal(String signal) throws IOException, InterruptedException {
-        for (ProcessHandle process : family(running()).toList()) {
+        for (ProcessHandle process : processTree(runningPostmaster()).toList()) {
             signal(signal, process.pid());
         }
     }
 
-    /** Freezes or thaws the postmaster alone: sessions go on, and no new one begins. */
+    /** Sends a signal to the postmaster only. After STOP, existing sessions continue but no new session starts. */
     public void signalPostmaster(String signal) throws IOException, InterruptedException {
-        signal(signal, running().pid());
+        signal(signal, runningPostmaster().pid());
     }
 
     static void signal(String signal, long pid) throws IOException, InterruptedException {
-        finish(new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid)));
+        runToCompletion(new ProcessBuilder("sh", "-c", "kill \"$@\"", "sh", "-s", signal, Long.toString(pid)));
     }
 
     public PostgresForTests.Database database(String name) {
@@ -133,28 +133,28 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    private Process running() {
+    private Process runningPostmaster() {
         if (postmaster == null) {
             throw new IllegalStateException("the server has not been started");
         }
         return postmaster;
     }
 
-    private static Stream<ProcessHandle> family(Process parent) {
+    private static Stream<ProcessHandle> processTree(Process parent) {
         return Stream.concat(Stream.of(parent.toHandle()), parent.descendants());
     }
 
     private static void run(String... program) throws IOException, InterruptedException {
-        finish(new ProcessBuilder(command(program)));
+        runToCompletion(new ProcessBuilder(command(program)));
     }
 
-    private static void finish(ProcessBuilder command) throws IOException, InterruptedException {
+    private static void runToCompletion(ProcessBuilder command) throws IOException, InterruptedException {
         Path output = Files.createTempFile("command", ".log");
         try {
             Process process = command.redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
                 process.destroyForcibly();
                 throw new IOException(command.command() + " failed: " + Files.readString(output));
             }
@@ -163,13 +163,13 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** PostgreSQL refuses to run as root, so root runs it as nobody, in a user namespace. */
+    /** PostgreSQL refuses to run as root, so root runs it as an unprivileged user in a user namespace. */
     private static List<String> command(String... program) {
         List<String> command = new ArrayList<>();
         if ("root".equals(System.getProperty("user.name"))) {
             command.addAll(List.of("unshare", "-U"));
         }
-        command.add(Binaries.FOLDER.resolve(program[0]).toString());
+        command.add(Binaries.BIN_DIR.resolve(program[0]).toString());
         command.addAll(List.of(program).subList(1, program.length));
         return command;
     }
@@ -177,10 +177,11 @@ public final class PostgresServer implements AutoCloseable {
     private static void copyTree(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                Path copy = to.resolve(from.relativize(folder));
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
+                    throws IOException {
+                Path copy = to.resolve(from.relativize(directory));
                 Files.createDirectory(copy);
-                Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(folder));
+                Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(directory));
                 return FileVisitResult.CONTINUE;
             }
 
@@ -192,12 +193,12 @@ public final class PostgresServer implements AutoCloseable {
         });
     }
 
-    /** The programs of the embedded server, unpacked by starting it once. */
+    /** The binaries of the embedded server, which are unpacked by starting it once. */
     private static final class Binaries {
 
-        static final Path FOLDER = unpack();
+        static final Path BIN_DIR = unpack();
 
-        /** Where the library has unpacked them is known only to a server that runs. */
+        /** Only a running server can report where the library unpacked the binaries. */
         private static Path unpack() {
             try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                     Connection connection = postgres.getPostgresDatabase().getConnection();
@@ -207,7 +208,7 @@ public final class PostgresServer implements AutoCloseable {
                 setting.next();
                 return Path.of(setting.getString(1));
             } catch (IOException | SQLException e) {
-                throw new IllegalStateException("the embedded PostgreSQL can't be unpacked", e);
+                throw new IllegalStateException("cannot unpack the embedded PostgreSQL binaries", e);
             }
         }
     }

@@ -24,22 +24,23 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The store when its server dies, moves or freezes, and when another client freezes. */
+/** Tests the store when its server crashes, fails over or freezes, and when another client freezes. */
 @Tag("system")
-class PostgresStoreFaultIT extends StoreFaults {
+class PostgresStoreFaultIT extends StoreFaultTestBase {
 
-    /** Shorter than the default, so that a frozen server is noticed sooner. */
+    /** Shorter than the default, so that a frozen server is detected sooner. */
     private static final String SOCKET_TIMEOUT = "spring.datasource.hikari.data-source-properties.socketTimeout=2";
 
     @Test
-    void everythingGoesOnByItselfAfterTheServerWasKilledAndStartedAgain() throws Exception {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(server.database("postgres"));
+    void recoversAutomaticallyAfterServerCrashAndRestart() throws Exception {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(server.database("postgres"));
                 ClusterStateReplica replica = new ClusterStateReplica(
                         opened.store(), ClusterState.EMPTY, Thread.ofVirtual().factory())) {
             ClusterStateStore store = opened.store();
             replica.start();
             Revision before = declareRegion(store, "north");
-            await().atMost(RECOVERY).until(() -> replica.state().revision().equals(before));
+            await().atMost(RECOVERY_TIMEOUT)
+                    .until(() -> replica.state().revision().equals(before));
 
             server.kill();
 
@@ -49,27 +50,27 @@ class PostgresStoreFaultIT extends StoreFaults {
                     .isInstanceOf(StoreUnavailableException.class);
             assertThatThrownBy(() -> store.awaitChangeAfter(before, Duration.ofSeconds(1)))
                     .isInstanceOf(StoreUnavailableException.class);
-            await().atMost(RECOVERY).until(() -> !replica.inContact());
+            await().atMost(RECOVERY_TIMEOUT).until(() -> !replica.isConnected());
             assertThat(replica.state().revision()).isEqualTo(before);
 
             server.start();
 
-            await().atMost(RECOVERY)
+            await().atMost(RECOVERY_TIMEOUT)
                     .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
                     .until(() -> declareRegion(store, "south").isAfter(before));
-            assertThat(awaitThrough(store, before)).isGreaterThan(before);
-            await().atMost(RECOVERY)
+            assertThat(awaitRevisionAfter(store, before)).isGreaterThan(before);
+            await().atMost(RECOVERY_TIMEOUT)
                     .until(() ->
-                            replica.inContact() && replica.state().regions().size() == 2);
+                            replica.isConnected() && replica.state().regions().size() == 2);
         }
     }
 
     @Test
-    void aFrozenServerIsNoticedAndUsedAgainWhenItThaws() throws Exception {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(server.database("postgres"), SOCKET_TIMEOUT)) {
+    void detectsFrozenServerAndRecoversWhenItResumes() throws Exception {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(server.database("postgres"), SOCKET_TIMEOUT)) {
             ClusterStateStore store = opened.store();
             Revision before = declareRegion(store, "north");
-            assertThat(awaitThrough(store, Revision.NONE)).isEqualTo(before);
+            assertThat(awaitRevisionAfter(store, Revision.NONE)).isEqualTo(before);
 
             server.signal("STOP");
             try {
@@ -81,17 +82,17 @@ class PostgresStoreFaultIT extends StoreFaults {
                 server.signal("CONT");
             }
 
-            await().atMost(RECOVERY)
+            await().atMost(RECOVERY_TIMEOUT)
                     .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
                     .until(() -> declareRegion(store, "south").isAfter(before));
-            assertThat(awaitThrough(store, before)).isGreaterThan(before);
+            assertThat(awaitRevisionAfter(store, before)).isGreaterThan(before);
         }
     }
 
     @Test
-    void theStoreGoesOnInOrderWhereThePrimaryHasMoved() throws Exception {
+    void keepsRevisionOrderAcrossStoreFailover() throws Exception {
         server.stop();
-        try (PostgresServer standby = server.cloneAsStandby(folder.resolve("two"))) {
+        try (PostgresServer standby = server.cloneAsStandby(directory.resolve("two"))) {
             server.configure("synchronous_standby_names = '*'");
             server.start();
             standby.start();
@@ -101,29 +102,29 @@ class PostgresStoreFaultIT extends StoreFaults {
                     "unused");
             Queue<Revision> acknowledged = new ConcurrentLinkedQueue<>();
             AtomicBoolean writing = new AtomicBoolean(true);
-            try (StoreOnPostgres opened = StoreOnPostgres.open(both)) {
+            try (PostgresStoreFixture opened = PostgresStoreFixture.open(both)) {
                 ClusterStateStore store = opened.store();
                 Thread writer = Thread.ofVirtual().start(() -> {
                     while (writing.get()) {
                         try {
                             acknowledged.add(store.change(change -> change.record(entry(EventType.CLUSTER_DECLARED))));
                         } catch (StoreUnavailableException e) {
-                            // Goes on until the store is back: that is what is tested.
+                            // Keep writing until the store recovers, which is the behavior under test.
                             Thread.onSpinWait();
                         }
                     }
                 });
-                await().atMost(RECOVERY).until(() -> acknowledged.size() >= 50);
+                await().atMost(RECOVERY_TIMEOUT).until(() -> acknowledged.size() >= 50);
 
                 server.kill();
-                int beforeTheMove = acknowledged.size();
+                int beforeFailover = acknowledged.size();
                 standby.promote();
 
-                await().atMost(RECOVERY).until(() -> acknowledged.size() >= beforeTheMove + 50);
+                await().atMost(RECOVERY_TIMEOUT).until(() -> acknowledged.size() >= beforeFailover + 50);
                 writing.set(false);
                 writer.join();
                 Revision newest = store.read(view -> view.revision());
-                assertThat(awaitThrough(store, new Revision(newest.value() - 1)))
+                assertThat(awaitRevisionAfter(store, new Revision(newest.value() - 1)))
                         .isEqualTo(newest);
                 List<JournalEvent> events = store.read(view -> view.eventsAfter(Revision.NONE, 100_000))
                         .orElseThrow();
@@ -135,32 +136,33 @@ class PostgresStoreFaultIT extends StoreFaults {
                 assertThat(List.copyOf(acknowledged)).isSorted().doesNotHaveDuplicates();
                 assertThat(acknowledged)
                         .allSatisfy(revision -> assertThat(revision).isLessThanOrEqualTo(newest));
-                // One change at most was committed and its answer lost.
+                // At most one change was committed without its response arriving.
                 assertThat(newest.value() - acknowledged.size()).isBetween(0L, 1L);
             }
         }
     }
 
     @Test
-    void aClientFrozenInTheMiddleOfAChangeHoldsUpTheOthersBrieflyAndLeavesNothing() throws Exception {
+    void frozenClientBlocksOthersBrieflyAndIsRolledBack() throws Exception {
         PostgresForTests.Database database = server.database("postgres");
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database)) {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database)) {
             ClusterStateStore store = opened.store();
             Revision before = declareRegion(store, "north");
             Process client = FrozenClient.start(database);
-            try (BufferedReader said = client.inputReader()) {
-                awaitLine(said, FrozenClient.HOLDING);
+            try (BufferedReader output = client.inputReader()) {
+                awaitLine(output, FrozenClient.HOLDING);
                 PostgresServer.signal("STOP", client.pid());
 
-                // Fails past the lock timeout of the store; passing is getting the lock in time.
+                // This call throws after the store's lock timeout, so success proves that the lock was released in
+                // time.
                 Revision next = declareRegion(store, "south");
 
                 assertThat(next).isEqualTo(before.next());
                 List<Region> regions = store.read(view -> view.regions());
                 assertThat(regions).extracting(region -> region.id().value()).containsExactly("north", "south");
                 PostgresServer.signal("CONT", client.pid());
-                client.outputWriter().append("go on\n").flush();
-                awaitLine(said, FrozenClient.THROWN_OUT);
+                client.outputWriter().append("continue\n").flush();
+                awaitLine(output, FrozenClient.ABORTED);
                 Revision newest = store.read(view -> view.revision());
                 assertThat(newest).isEqualTo(next);
             } finally {
@@ -169,10 +171,10 @@ class PostgresStoreFaultIT extends StoreFaults {
         }
     }
 
-    private static void awaitLine(BufferedReader said, String line) throws Exception {
-        String read = said.readLine();
+    private static void awaitLine(BufferedReader output, String line) throws Exception {
+        String read = output.readLine();
         while (read != null && !read.equals(line)) {
-            read = said.readLine();
+            read = output.readLine();
         }
         assertThat(read).isEqualTo(line);
     }

@@ -33,12 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.MDC;
 
-/** What only PostgreSQL shows: migration, rows locked and not locked, what the tables hold. */
+/** Tests PostgreSQL-specific behavior: migration, row locking and stored values. */
 @Timeout(120)
 class PostgresStoreSpecificsIT {
 
     @Test
-    void servicesThatStartTogetherMigrateOnce() throws Exception {
+    void concurrentlyStartingServicesMigrateOnce() throws Exception {
         PostgresForTests.Database database = PostgresForTests.freshDatabase();
         Flyway migration = Flyway.configure()
                 .dataSource(database.url(), database.username(), database.password())
@@ -54,16 +54,16 @@ class PostgresStoreSpecificsIT {
             }
             assertThat(executed).isEqualTo(migration.info().applied().length).isPositive();
         }
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database)) {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database)) {
             Revision first = opened.store().change(change -> change.record(entry(EventType.OBSERVER_LOST)));
             assertThat(first).isEqualTo(new Revision(1));
         }
     }
 
     @Test
-    void aStoreWithoutTablesIsUnavailableAndSaysWhatMakesThem() {
+    void unmigratedStoreIsUnavailableAndErrorNamesRemedy() {
         PostgresForTests.Database database = PostgresForTests.freshDatabase();
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database, "spring.flyway.enabled=false")) {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database, "spring.flyway.enabled=false")) {
             assertThatThrownBy(() -> opened.store().read(view -> view.revision()))
                     .isInstanceOf(StoreUnavailableException.class)
                     .hasMessageContaining("spring.flyway.enabled");
@@ -71,37 +71,37 @@ class PostgresStoreSpecificsIT {
     }
 
     @Test
-    void aHeartbeatWaitsForNoChange() throws Exception {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(PostgresForTests.freshDatabase());
+    void heartbeatIsNotBlockedByOpenTransaction() throws Exception {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(PostgresForTests.freshDatabase());
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ClusterStateStore store = opened.store();
-            ObserverId eye = new ObserverId("eye-1");
-            opened.observers().heartbeat(eye, "here", 1);
+            ObserverId observer = new ObserverId("eye-1");
+            opened.observers().heartbeat(observer, "here", 1);
             CountDownLatch changing = new CountDownLatch(1);
-            CountDownLatch beaten = new CountDownLatch(1);
+            CountDownLatch heartbeatSent = new CountDownLatch(1);
             Future<Boolean> change = threads.submit(() -> store.change(open -> {
                 open.record(entry(EventType.CLUSTER_DECLARED));
                 open.put(region("north", "a"));
                 open.put(cluster("shop"));
                 open.put(node("node-1", "shop", "north", "a"));
                 open.put(opinion("eye-1", "node-1", Opinion.UP));
-                open.markIsolated(eye, true);
+                open.markIsolated(observer, true);
                 changing.countDown();
-                return awaited(beaten);
+                return awaitLatch(heartbeatSent);
             }));
             changing.await();
 
-            List<Observer> observers = opened.observers().heartbeat(eye, "here", 1);
+            List<Observer> observers = opened.observers().heartbeat(observer, "here", 1);
 
-            beaten.countDown();
+            heartbeatSent.countDown();
             assertThat(observers).hasSize(1);
             assertThat(change.get()).isTrue();
         }
     }
 
     @Test
-    void aJournalEventCarriesTheTraceOfItsRequest() {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(PostgresForTests.freshDatabase());
+    void journalEventIncludesTraceId() {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(PostgresForTests.freshDatabase());
                 MDC.MDCCloseable trace = MDC.putCloseable("traceId", "4bf92f3577b34da6a3ce929d0e0e4736")) {
             assertThat(trace).isNotNull();
             opened.store().change(change -> change.record(entry(EventType.OBSERVER_LOST)));
@@ -116,9 +116,9 @@ class PostgresStoreSpecificsIT {
     }
 
     @Test
-    void anEventOfATypeThatIsNotKnownYetIsReadAsUnknown() throws Exception {
+    void readsUnrecognizedEventTypeAsUnknown() throws Exception {
         PostgresForTests.Database database = PostgresForTests.freshDatabase();
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database);
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database);
                 Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
             opened.store().change(change -> {
@@ -139,8 +139,8 @@ class PostgresStoreSpecificsIT {
     }
 
     @Test
-    void aValueThatPostgresCannotHoldIsRefusedAndChangesNothing() {
-        try (StoreOnPostgres opened = StoreOnPostgres.open(PostgresForTests.freshDatabase())) {
+    void rejectsUnstorableValueAndRollsBack() {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(PostgresForTests.freshDatabase())) {
             ClusterStateStore store = opened.store();
             assertThatThrownBy(() -> store.change(change ->
                             change.record(entry(EventType.OBSERVER_LOST).with(Map.of("text", "a NUL: \u0000")))))
@@ -151,10 +151,10 @@ class PostgresStoreSpecificsIT {
     }
 
     @Test
-    void aChangeThatHoldsTheLockForTooLongIsGivenUp() {
+    void abortsChangeThatHoldsLockTooLong() {
         AtomicLong nanos = new AtomicLong();
-        try (StoreOnPostgres opened = StoreOnPostgres.open(PostgresForTests.freshDatabase())) {
-            ClusterStateStore store = opened.storeOn(nanos::get);
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(PostgresForTests.freshDatabase())) {
+            ClusterStateStore store = opened.storeWith(nanos::get);
             assertThatThrownBy(() -> store.change(change -> {
                         change.record(entry(EventType.REGION_DECLARED));
                         nanos.addAndGet(Duration.ofMillis(3_001).toNanos());
@@ -172,7 +172,7 @@ class PostgresStoreSpecificsIT {
         }
     }
 
-    private static boolean awaited(CountDownLatch latch) {
+    private static boolean awaitLatch(CountDownLatch latch) {
         try {
             return latch.await(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

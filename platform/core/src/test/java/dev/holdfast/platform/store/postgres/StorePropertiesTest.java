@@ -11,13 +11,13 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class StorePropertiesTest {
 
     @Test
-    void pinsNamesAndDefaults() {
-        assertThat(bound(Map.of())).isEqualTo(new StoreProperties(Duration.ofSeconds(5)));
-        assertThat(bound(Map.of("holdfast.store.observer-ttl", "2s")))
+    void bindsPropertyNamesAndDefaults() {
+        assertThat(bind(Map.of())).isEqualTo(new StoreProperties(Duration.ofSeconds(5)));
+        assertThat(bind(Map.of("holdfast.store.observer-ttl", "2s")))
                 .isEqualTo(new StoreProperties(Duration.ofSeconds(2)));
     }
 
-    private static StoreProperties bound(Map<String, String> settings) {
+    private static StoreProperties bind(Map<String, String> settings) {
         return new Binder(new MapConfigurationPropertySource(settings))
                 .bindOrCreate("holdfast.store", StoreProperties.class);
     }

@@ -9,32 +9,32 @@ import dev.holdfast.platform.store.StoreUnavailableException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What starts while the server is down, or can't use what it finds there. */
+/** Tests startup while the server is down or has an unusable schema. */
 @Tag("system")
-class StoreStartFaultIT extends StoreFaults {
+class StoreStartFaultIT extends StoreFaultTestBase {
 
     @Test
-    void theStoreOpensWhileTheServerIsDown() throws Exception {
+    void opensWhileServerIsDown() throws Exception {
         PostgresForTests.Database database = server.database("postgres");
-        StoreOnPostgres.open(database).close();
+        PostgresStoreFixture.open(database).close();
         server.stop();
 
-        try (StoreOnPostgres opened = StoreOnPostgres.open(database, "spring.flyway.enabled=false")) {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(database, "spring.flyway.enabled=false")) {
             assertThatThrownBy(() -> opened.store().read(view -> view.revision()))
                     .isInstanceOf(StoreUnavailableException.class);
 
             server.start();
 
-            await().atMost(RECOVERY)
+            await().atMost(RECOVERY_TIMEOUT)
                     .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
                     .until(() -> opened.store().read(view -> view.revision()).equals(Revision.NONE));
         }
     }
 
     @Test
-    void aServiceThatMigratesStartsWhileTheServerIsDownAndMigratesWhenItIsBack() throws Exception {
+    void startsWhileServerIsDownAndMigratesAfterRecovery() throws Exception {
         server.stop();
-        try (StoreOnPostgres opened = StoreOnPostgres.open(server.database("postgres"))) {
+        try (PostgresStoreFixture opened = PostgresStoreFixture.open(server.database("postgres"))) {
             ClusterStateStore store = opened.store();
             assertThatThrownBy(() -> store.read(view -> view.revision()))
                     .isInstanceOf(StoreUnavailableException.class)
@@ -42,17 +42,17 @@ class StoreStartFaultIT extends StoreFaults {
 
             server.start();
 
-            await().atMost(RECOVERY)
+            await().atMost(RECOVERY_TIMEOUT)
                     .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
                     .until(() -> declareRegion(store, "north").equals(new Revision(1)));
         }
     }
 
     @Test
-    void aMigrationThatFailsOtherwiseEndsTheStart() throws Exception {
+    void otherMigrationFailuresAbortStartup() throws Exception {
         server.execute("CREATE TABLE revision_counter (already integer)");
 
-        assertThatThrownBy(() -> StoreOnPostgres.open(server.database("postgres")))
+        assertThatThrownBy(() -> PostgresStoreFixture.open(server.database("postgres")))
                 .hasStackTraceContaining("non-empty schema");
     }
 }

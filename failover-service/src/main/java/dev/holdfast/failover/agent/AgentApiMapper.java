@@ -1,0 +1,99 @@
+package dev.holdfast.failover.agent;
+
+import dev.holdfast.api.agent.AgentReport.Sender;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.PostgresRole;
+import dev.holdfast.failover.promotion.AgentReport;
+import dev.holdfast.failover.promotion.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.failover.promotion.NodeCommand;
+import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.NodeId;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Converts commands and reports between the agent API types and the decider's types. */
+final class AgentApiMapper {
+
+    private static final WalPosition UNKNOWN_POSITION = new WalPosition(0, Lsn.ZERO);
+
+    private AgentApiMapper() {}
+
+    static AgentReport toReport(dev.holdfast.api.agent.AgentReport source, AgentReport.Freshness freshness) {
+        return new AgentReport(
+                source.node(),
+                source.acceptedToken(),
+                toPostgresState(source),
+                source.role().filter(PostgresRole.PRIMARY::equals).isPresent() ? Role.PRIMARY : Role.STANDBY,
+                source.promotable(),
+                new AgentReport.WalEnd(
+                        source.stoppedCleanly() && source.position().isPresent(),
+                        source.position().orElse(UNKNOWN_POSITION),
+                        source.forkedAt().orElse(Lsn.ZERO),
+                        source.replayed()),
+                source.upstream(),
+                source.sender().map(AgentApiMapper::toSender),
+                new AgentReport.Clock(source.instance(), source.uptime()),
+                source.exposure(),
+                new AgentReport.MaintenanceState(
+                        source.clonedBy(), source.lastRestartId(), source.parameters(), Set.copyOf(source.slots())),
+                freshness);
+    }
+
+    private static AgentReport.Sender toSender(Sender source) {
+        return new AgentReport.Sender(source.effective(), source.since(), source.flushed());
+    }
+
+    private static Postgres toPostgresState(dev.holdfast.api.agent.AgentReport source) {
+        return switch (source.state()) {
+            case ABSENT -> Postgres.ABSENT;
+            case STOPPED -> Postgres.STOPPED;
+            case STARTING -> Postgres.STARTING;
+            case FENCED -> Postgres.FENCED;
+            case CRASHED -> Postgres.CRASHED;
+            // The server replicates whether or not it admits clients.
+            case RUNNING, CLOSED -> source.position().isPresent() ? Postgres.RUNNING : Postgres.UP;
+        };
+    }
+
+    /**
+     * Returns the API action for a command, or empty if its upstream node is no longer declared.
+     *
+     * @param addresses looks up the PostgreSQL endpoint of a node
+     */
+    static Optional<CommandAction> toAction(NodeCommand nodeCommand, Function<NodeId, Optional<Endpoint>> addresses) {
+        return switch (nodeCommand) {
+            case NodeCommand.Create ignored -> Optional.of(new CommandAction.Create());
+            case NodeCommand.Detach detach -> Optional.of(new CommandAction.Detach(detach.syncQuorum()));
+            case NodeCommand.Prepare prepare -> Optional.of(new CommandAction.Prepare(prepare.syncQuorum()));
+            case NodeCommand.Promote promote -> Optional.of(new CommandAction.Promote(promote.syncQuorum()));
+            case NodeCommand.Follow follow ->
+                addresses.apply(follow.upstream()).map(address -> new CommandAction.Follow(follow.upstream(), address));
+            case NodeCommand.Reinitialize reinitialize ->
+                addresses
+                        .apply(reinitialize.upstream())
+                        .map(address ->
+                                new CommandAction.Reinitialize(reinitialize.upstream(), address, reinitialize.since()));
+            case NodeCommand.DropSlots drop -> Optional.of(new CommandAction.DropSlots(drop.names()));
+            case NodeCommand.Configure configure -> Optional.of(new CommandAction.Configure(configure.parameters()));
+            case NodeCommand.Restart restart -> Optional.of(new CommandAction.Restart(restart.id()));
+            case NodeCommand.Fence fence -> Optional.of(new CommandAction.Fence(toFenceMode(fence.mode())));
+            case NodeCommand.Resume resume -> Optional.of(new CommandAction.Resume(resume.minimumPosition()));
+            case NodeCommand.Synchronize synchronize ->
+                Optional.of(new CommandAction.Synchronize(synchronize.syncQuorum()));
+            case NodeCommand.Verify ignored -> Optional.of(new CommandAction.Verify());
+            case NodeCommand.Lease lease -> Optional.of(new CommandAction.Lease(lease.instance(), lease.until()));
+            case NodeCommand.Release ignored -> Optional.of(new CommandAction.Release());
+        };
+    }
+
+    private static CommandAction.FenceMode toFenceMode(NodeCommand.ShutdownMode mode) {
+        return switch (mode) {
+            case FAST -> CommandAction.FenceMode.FAST;
+            case IMMEDIATE -> CommandAction.FenceMode.IMMEDIATE;
+        };
+    }
+}

@@ -1,0 +1,18 @@
+package dev.holdfast.failover.agent;
+
+import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.model.topology.Endpoint;
+import java.time.Duration;
+
+/** Creates API clients for agents. */
+@FunctionalInterface
+public interface AgentClientFactory {
+
+    /** Returns a client whose calls have the default timeout and throw {@code RestClientException} on failure. */
+    AgentApi clientFor(Endpoint address);
+
+    /** Returns a client for calls that may take up to {@code timeout}. */
+    default AgentApi clientFor(Endpoint address, Duration timeout) {
+        return clientFor(address);
+    }
+}

@@ -1,0 +1,287 @@
+package dev.holdfast.failover.agent;
+
+import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.failover.promotion.AgentReport;
+import dev.holdfast.failover.promotion.AgentReport.Freshness;
+import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/**
+ * Polls the agents of one cluster, each on its own virtual thread, and caches their latest reports. A poll also shows
+ * the agent that the control plane is alive. Polling does not depend on the store.
+ */
+public final class AgentStatusPoller implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(AgentStatusPoller.class);
+
+    /** A single failure may only mean that the connection was broken. */
+    private static final int FAILURE_THRESHOLD = 2;
+
+    private final ClusterId cluster;
+    private final AgentClientFactory clientFactory;
+    private final Duration interval;
+    private final LongSupplier nanoClock;
+    private final Runnable onChange;
+    private final Map<NodeId, ReceivedReport> latestReports = new ConcurrentHashMap<>();
+    private final Map<NodeId, NodePoller> pollers = new ConcurrentHashMap<>();
+    private final AtomicLong epoch = new AtomicLong();
+
+    /**
+     * The latest report of an agent.
+     *
+     * @param requestedAt the earliest time at which the report can have been created
+     */
+    private record ReceivedReport(dev.holdfast.api.agent.AgentReport report, long requestedAt) {
+
+        boolean isNewerThan(ReceivedReport other) {
+            return report.instance().equals(other.report.instance())
+                    ? report.sequence() > other.report.sequence()
+                    : requestedAt - other.requestedAt > 0;
+        }
+
+        /**
+         * Refines the timestamp with the agent's own clock. A report can be newer than its request, for example after a
+         * slow command.
+         */
+        ReceivedReport adjustedAfter(ReceivedReport earlier) {
+            if (!report.instance().equals(earlier.report.instance())) {
+                return this;
+            }
+            long elapsed = report.uptime().minus(earlier.report.uptime()).toNanos();
+            return new ReceivedReport(report, Math.max(requestedAt, earlier.requestedAt + elapsed));
+        }
+    }
+
+    /**
+     * Creates a poller.
+     *
+     * @param interval time between two polls of an agent
+     * @param onChange called when a report changes; a new WAL position counts only for a node prepared for promotion.
+     *     Must not block.
+     */
+    public AgentStatusPoller(
+            ClusterId cluster,
+            AgentClientFactory clientFactory,
+            Duration interval,
+            LongSupplier nanoClock,
+            Runnable onChange) {
+        this.cluster = cluster;
+        this.clientFactory = clientFactory;
+        this.interval = interval;
+        this.nanoClock = nanoClock;
+        this.onChange = onChange;
+    }
+
+    /**
+     * Polls exactly these agents from now on.
+     *
+     * @param knownEpoch the cluster's epoch, which is sent to the agents; 0 if unknown
+     */
+    public void track(Map<NodeId, Endpoint> agents, long knownEpoch) {
+        epoch.set(knownEpoch);
+        pollers.values().removeIf(poller -> {
+            boolean obsolete = !poller.address.equals(agents.get(poller.node));
+            if (obsolete) {
+                poller.close();
+                latestReports.remove(poller.node);
+            }
+            return obsolete;
+        });
+        agents.forEach((node, address) -> {
+            if (!pollers.containsKey(node)) {
+                NodePoller poller = new NodePoller(node, address);
+                // Register before starting, because responses from unregistered nodes are ignored.
+                pollers.put(node, poller);
+                poller.start();
+            }
+        });
+    }
+
+    /** Returns the latest report of each agent that has ever responded. */
+    public Map<NodeId, AgentReport> reports() {
+        long now = nanoClock.getAsLong();
+        Map<NodeId, AgentReport> reports = new HashMap<>();
+        latestReports.forEach((node, newest) -> {
+            NodePoller poller = pollers.get(node);
+            boolean overdue = poller == null || poller.pending.isOverdue(now);
+            Freshness freshness = new Freshness(Duration.ofNanos(now - newest.requestedAt()), overdue);
+            reports.put(node, AgentApiMapper.toReport(newest.report(), freshness));
+        });
+        return reports;
+    }
+
+    /** Returns whether every agent has responded or is overdue, so that a missing report means an unreachable agent. */
+    public boolean hasPolledAllNodes() {
+        long now = nanoClock.getAsLong();
+        return pollers.values().stream()
+                .allMatch(poller -> latestReports.containsKey(poller.node) || poller.pending.isOverdue(now));
+    }
+
+    /**
+     * The next expected response of an agent.
+     *
+     * @param deadline time by which it should arrive
+     * @param failures number of consecutive failed polls
+     */
+    private record PendingResponse(long deadline, int failures) {
+
+        boolean isOverdue(long now) {
+            return failures >= FAILURE_THRESHOLD || now - deadline > 0;
+        }
+
+        PendingResponse withFailure() {
+            return new PendingResponse(deadline, failures + 1);
+        }
+    }
+
+    /** Records a report from the response to a request that was sent at {@code requestedAt}. */
+    void recordReport(dev.holdfast.api.agent.AgentReport report, long requestedAt) {
+        if (!pollers.containsKey(report.node()) || !report.cluster().equals(cluster)) {
+            log.warn(
+                    "Ignoring an unexpected agent report in cluster {}: it is for node {} of cluster {}",
+                    cluster,
+                    report.node(),
+                    report.cluster());
+            return;
+        }
+        ReceivedReport received = new ReceivedReport(report, requestedAt);
+        ReceivedReport[] before = new ReceivedReport[1];
+        ReceivedReport newest = latestReports.compute(report.node(), (node, known) -> {
+            before[0] = known;
+            return known == null ? received : received.isNewerThan(known) ? received.adjustedAfter(known) : known;
+        });
+        if (before[0] == null || isSignificantChange(before[0].report(), newest.report())) {
+            onChange.run();
+        }
+    }
+
+    private static boolean isSignificantChange(
+            dev.holdfast.api.agent.AgentReport before, dev.holdfast.api.agent.AgentReport after) {
+        return before.state() != after.state()
+                || !before.role().equals(after.role())
+                || !before.acceptedToken().equals(after.acceptedToken())
+                || before.promotable() != after.promotable()
+                || !before.upstream().equals(after.upstream())
+                || !before.sender()
+                        .map(sender -> sender.effective())
+                        .equals(after.sender().map(sender -> sender.effective()))
+                || before.position().isPresent() != after.position().isPresent()
+                || (after.promotable() == Promotable.PREPARED
+                        && !before.position().equals(after.position()))
+                || before.exposure().leaseRemaining().isPresent()
+                        != after.exposure().leaseRemaining().isPresent()
+                || !before.exposure().divergedWal().equals(after.exposure().divergedWal())
+                || !before.lastRestartId().equals(after.lastRestartId())
+                || !before.parameters().equals(after.parameters())
+                || !before.slots().equals(after.slots());
+    }
+
+    @Override
+    public void close() {
+        pollers.values().forEach(NodePoller::close);
+        pollers.clear();
+        latestReports.clear();
+    }
+
+    /** Polls one agent until closed. */
+    private final class NodePoller {
+
+        private final NodeId node;
+        private final Endpoint address;
+        private final AgentApi agent;
+        private final CountDownLatch closed = new CountDownLatch(1);
+        private long requestedAt;
+        private boolean reachable = true;
+        private volatile PendingResponse pending;
+
+        private NodePoller(NodeId node, Endpoint address) {
+            this.node = node;
+            this.address = address;
+            this.agent = clientFactory.clientFor(address);
+            // The first request is not a long poll.
+            this.pending = new PendingResponse(nanoClock.getAsLong() + Freshness.MAX_RESPONSE_TIME.toNanos(), 0);
+        }
+
+        private void start() {
+            Thread.ofVirtual().name("agent-poller-" + node).start(this::run);
+        }
+
+        private void close() {
+            closed.countDown();
+        }
+
+        private void run() {
+            try {
+                do {
+                    poll();
+                } while (!closed.await(nanosUntilNextPoll(), TimeUnit.NANOSECONDS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        /** Returns zero or less if the agent held the long poll for the whole interval. */
+        private long nanosUntilNextPoll() {
+            return requestedAt + interval.toNanos() - nanoClock.getAsLong();
+        }
+
+        private void poll() {
+            requestedAt = nanoClock.getAsLong();
+            long known = epoch.get();
+            Optional<PostgresState> state = Optional.ofNullable(latestReports.get(node))
+                    .map(newest -> newest.report().state());
+            try {
+                dev.holdfast.api.agent.AgentReport report = agent.state(
+                        known > 0 ? Optional.of(known) : Optional.empty(),
+                        state,
+                        Optional.of(Math.toIntExact(interval.toMillis())));
+                if (closed.getCount() == 0) {
+                    return;
+                }
+                if (!report.node().equals(node)) {
+                    recordFailure("the agent belongs to node " + report.node());
+                    return;
+                }
+                recordReport(report, requestedAt);
+                pending = new PendingResponse(nextResponseDeadline(), 0);
+                if (!reachable) {
+                    log.info("Agent of node {} at {} is reachable again", node, address);
+                }
+                reachable = true;
+            } catch (RestClientException e) {
+                recordFailure(CallFailures.describe(e));
+            }
+        }
+
+        /** Allows for the wait until the next poll, and for one more interval during which the agent holds it. */
+        private long nextResponseDeadline() {
+            return nanoClock.getAsLong()
+                    + Math.max(0, nanosUntilNextPoll())
+                    + interval.plus(Freshness.MAX_RESPONSE_TIME).toNanos();
+        }
+
+        private void recordFailure(String error) {
+            pending = pending.withFailure();
+            if (reachable) {
+                log.warn("Failed to poll the agent of node {} at {}: {}", node, address, error);
+            }
+            reachable = false;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.holdfast.failover.agent;
+
+import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.agent.ReloadRequest;
+import dev.holdfast.api.agent.ReloadResponse;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.failover.promotion.AgentReport.Freshness;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/** Sends the same request to all agents of a cluster in parallel. */
+public final class ClusterAgentClient {
+
+    private static final Logger log = LoggerFactory.getLogger(ClusterAgentClient.class);
+
+    private final AgentClientFactory clientFactory;
+    private final LongSupplier nanoClock;
+
+    public ClusterAgentClient(AgentClientFactory clientFactory, LongSupplier nanoClock) {
+        this.clientFactory = clientFactory;
+        this.nanoClock = nanoClock;
+    }
+
+    /**
+     * The result of a status query.
+     *
+     * @param reports the reports of the agents that responded
+     * @param errors the error for each other agent
+     * @param requestedAt start of the query, in nanoseconds of the injected clock
+     */
+    public record StatusResponses(Map<NodeId, AgentReport> reports, Map<NodeId, String> errors, long requestedAt) {
+
+        public StatusResponses {
+            reports = Map.copyOf(reports);
+            errors = Map.copyOf(errors);
+        }
+    }
+
+    /**
+     * The result of a configuration reload.
+     *
+     * @param errors the error for each agent that did not respond
+     */
+    public record ReloadResponses(Map<NodeId, ReloadResponse> servers, Map<NodeId, String> errors) {}
+
+    /** The response or the error of each agent. */
+    private record Responses<T>(Map<NodeId, T> responses, Map<NodeId, String> errors) {}
+
+    /**
+     * Queries the status of all agents and waits at most {@code timeout}. An agent that hangs is reported as an error.
+     */
+    public StatusResponses queryStatus(NodeAddresses addresses, Duration timeout) {
+        long requestedAt = nanoClock.getAsLong();
+        Responses<AgentReport> results = callAll(addresses, timeout, clientFactory::clientFor, (node, agent) -> {
+            AgentReport report = agent.state(Optional.empty(), Optional.empty(), Optional.empty());
+            if (!report.node().equals(node)) {
+                throw new RestClientException("the agent at this address belongs to node " + report.node());
+            }
+            return report;
+        });
+        return new StatusResponses(results.responses(), results.errors(), requestedAt);
+    }
+
+    /** Reloads the configuration files of every server, and waits as {@link #queryStatus} does. */
+    public ReloadResponses reload(ClusterId cluster, NodeAddresses addresses, Duration timeout) {
+        Responses<ReloadResponse> results = callAll(
+                addresses,
+                timeout,
+                address -> clientFactory.clientFor(address, timeout),
+                (node, agent) -> agent.reload(new ReloadRequest(cluster, node)));
+        return new ReloadResponses(results.responses(), results.errors());
+    }
+
+    private <T> Responses<T> callAll(
+            NodeAddresses addresses,
+            Duration timeout,
+            Function<Endpoint, AgentApi> clients,
+            BiFunction<NodeId, AgentApi, T> request) {
+        Map<NodeId, T> responses = new ConcurrentHashMap<>();
+        Map<NodeId, String> errors = new ConcurrentHashMap<>();
+        CountDownLatch pending = new CountDownLatch(addresses.agents().size());
+        addresses
+                .agents()
+                .forEach((node, address) -> Thread.ofVirtual()
+                        .name("agent-query-" + node)
+                        .start(() -> {
+                            try {
+                                responses.put(node, request.apply(node, clients.apply(address)));
+                            } catch (RestClientException e) {
+                                errors.put(node, CallFailures.describe(e));
+                            } finally {
+                                pending.countDown();
+                            }
+                        }));
+        await(pending, timeout);
+        Map<NodeId, T> received = Map.copyOf(responses);
+        Map<NodeId, String> failures = new HashMap<>();
+        addresses.agents().keySet().stream()
+                .filter(node -> !received.containsKey(node))
+                .forEach(node -> failures.put(
+                        node, errors.getOrDefault(node, "no response within " + timeout.toMillis() + " ms")));
+        return new Responses<>(received, failures);
+    }
+
+    private static void await(CountDownLatch latch, Duration timeout) {
+        try {
+            boolean completed = latch.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            log.debug("{}", completed ? "All agent requests completed" : "Some agent requests timed out");
+        } catch (InterruptedException e) {
+            // The caller returns the responses received so far.
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Converts the responses to the report type that the decider uses. */
+    public Map<NodeId, dev.holdfast.failover.promotion.AgentReport> toDecisionReports(StatusResponses responses) {
+        Freshness freshness = new Freshness(Duration.ofNanos(nanoClock.getAsLong() - responses.requestedAt()), false);
+        Map<NodeId, dev.holdfast.failover.promotion.AgentReport> reports = new HashMap<>();
+        responses.reports().forEach((node, report) -> reports.put(node, AgentApiMapper.toReport(report, freshness)));
+        return reports;
+    }
+}

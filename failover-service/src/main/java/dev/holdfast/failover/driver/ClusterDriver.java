@@ -1,0 +1,51 @@
+package dev.holdfast.failover.driver;
+
+import dev.holdfast.failover.promotion.AgentReport;
+import dev.holdfast.failover.promotion.NodeCommand;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.NodeId;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Executes commands on the nodes of one cluster and reports their state. A driver needs no durable state, because its
+ * replacement receives the same commands again. Not thread-safe.
+ */
+public interface ClusterDriver extends AutoCloseable {
+
+    /** Returns whether this driver can control a cluster with these settings. */
+    boolean supports(ClusterSettings settings);
+
+    /**
+     * Tracks exactly these nodes from now on.
+     *
+     * @param record empty while the cluster has no primary
+     */
+    void track(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record);
+
+    /**
+     * Returns the last known state of the nodes. Must not query them, because it is called inside store transactions.
+     */
+    Map<NodeId, AgentReport> reports(ClusterState.ClusterSnapshot clusterSnapshot, Optional<PrimaryRecord> record);
+
+    /** Returns whether a missing report means that the node is unreachable, rather than not yet polled. */
+    boolean hasPolledAllNodes();
+
+    /**
+     * Executes the command asynchronously. An in-flight command is not sent twice. A finished command may be sent
+     * again, because commands are idempotent.
+     */
+    void dispatch(NodeCommand nodeCommand, CompletionListener listener);
+
+    /** Receives the result of a command once it is known to have succeeded or failed. */
+    @FunctionalInterface
+    interface CompletionListener {
+        void onCompleted(boolean succeeded, String detail);
+    }
+
+    /** Stops background activity. Does not wait for in-flight commands. */
+    @Override
+    void close();
+}

@@ -1,0 +1,154 @@
+package dev.holdfast.failover.hook;
+
+import dev.holdfast.failover.client.HookClientFactory;
+import dev.holdfast.failover.client.HookRequest;
+import dev.holdfast.model.replication.FailoverHook;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.topology.ClusterId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Calls the pending hooks of one cluster, each on its own thread and once per instance of this class. A replica that
+ * takes over calls the hooks again if they are still stored as pending. Not thread-safe.
+ */
+public final class HookDispatcher implements AutoCloseable {
+
+    /** Short enough for several attempts within the default timeouts. */
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+
+    /** An overlong retry delay can use up the timeout, and the client does not accept a timeout of zero. */
+    private static final Duration MIN_REQUEST_TIMEOUT = Duration.ofMillis(10);
+
+    private final ClusterId cluster;
+    private final HookClientFactory clients;
+    private final Executor executor;
+    private final LongSupplier nanoClock;
+    private final Runnable onFinished;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Set<String> started = new HashSet<>();
+    private final Map<String, HookResult> results = new ConcurrentHashMap<>();
+
+    /**
+     * Creates the dispatcher.
+     *
+     * @param executor runs the calls of each hook
+     * @param onFinished called when a run has finished; must not block
+     */
+    public HookDispatcher(
+            ClusterId cluster,
+            HookClientFactory clients,
+            Executor executor,
+            LongSupplier nanoClock,
+            Runnable onFinished) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.executor = executor;
+        this.nanoClock = nanoClock;
+        this.onFinished = onFinished;
+    }
+
+    /**
+     * Starts the pending runs that have not started, and returns the results of finished runs. A result is returned
+     * until its run is no longer pending, so that the caller can retry storing it.
+     *
+     * @param due the stored pending runs
+     */
+    public List<HookResult> dispatch(List<HookRun> due, FailoverPolicy policy) {
+        Set<String> keys = new HashSet<>();
+        List<HookResult> finished = new ArrayList<>();
+        for (HookRun run : due) {
+            if (run.rejectionReason().isPresent()) {
+                continue;
+            }
+            keys.add(run.key());
+            Optional.ofNullable(results.get(run.key())).ifPresent(finished::add);
+            if (started.add(run.key())) {
+                start(run, policy.hook(run.hook()));
+            }
+        }
+        started.retainAll(keys);
+        results.keySet().retainAll(keys);
+        return finished;
+    }
+
+    private void start(HookRun run, Optional<FailoverHook> hook) {
+        if (hook.isEmpty()) {
+            finish(new HookResult(run, false, 0, Duration.ZERO, "the hook is not declared any longer"));
+            return;
+        }
+        executor.execute(() -> callWithRetries(run, hook.get()));
+    }
+
+    private void callWithRetries(HookRun run, FailoverHook hook) {
+        HookRequest request = new HookRequest(hook.url(), hook.authorization(), run.key(), document(run));
+        long startedAt = nanoClock.getAsLong();
+        int attempts = 0;
+        HookRequest.Result response;
+        boolean retry;
+        do {
+            attempts++;
+            response = request.send(clients, remainingTimeout(hook, startedAt));
+            boolean inTime = since(startedAt).plus(RETRY_DELAY).compareTo(hook.timeout()) < 0;
+            retry = !response.succeeded() && response.retryable() && inTime && !isClosedAfter(RETRY_DELAY);
+        } while (retry);
+        finish(new HookResult(run, response.succeeded(), attempts, since(startedAt), response.detail()));
+    }
+
+    private Duration remainingTimeout(FailoverHook hook, long startedAt) {
+        Duration remaining = hook.timeout().minus(since(startedAt));
+        return remaining.compareTo(MIN_REQUEST_TIMEOUT) < 0 ? MIN_REQUEST_TIMEOUT : remaining;
+    }
+
+    private Duration since(long instant) {
+        return Duration.ofNanos(nanoClock.getAsLong() - instant);
+    }
+
+    private boolean isClosedAfter(Duration delay) {
+        try {
+            return closed.await(delay.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
+    private void finish(HookResult result) {
+        results.put(result.run().key(), result);
+        onFinished.run();
+    }
+
+    private Map<String, Object> document(HookRun run) {
+        Map<String, Object> document = new LinkedHashMap<>();
+        document.put("id", run.failover());
+        document.put("hook", run.hook());
+        document.put("when", run.when().name());
+        document.put("outcome", run.outcome().name());
+        document.put("cluster", cluster.value());
+        document.put("kind", run.kind().name());
+        document.put("epoch", run.epoch());
+        document.put("phase", run.phase().name());
+        run.from().ifPresent(node -> document.put("from", node.value()));
+        run.to().ifPresent(node -> document.put("to", node.value()));
+        document.put("reason", run.reason());
+        return document;
+    }
+
+    /** Stops retries. In-flight calls are allowed to finish. */
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

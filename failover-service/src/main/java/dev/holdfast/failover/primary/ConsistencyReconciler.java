@@ -1,0 +1,181 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.failover.consistency.ConsistencyCheckResult;
+import dev.holdfast.failover.consistency.ConsistencyChecker;
+import dev.holdfast.failover.consistency.ConsistencyChecker.CheckTarget;
+import dev.holdfast.failover.consistency.ConsistencyFindings;
+import dev.holdfast.failover.consistency.MemberState;
+import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.StateView;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks the consistency of a PostgreSQL cluster once in each epoch in which a failover finishes, and journals the
+ * findings. Only the completion of the failover waits for the check, and only for a limited time. The journal shows
+ * whether a check is still due, so another replica runs it if this one fails. Not thread-safe.
+ */
+final class ConsistencyReconciler implements AutoCloseable {
+
+    private static final JournalFilter ALL = JournalFilter.ALL;
+
+    /** An epoch normally has one event of each type, and a few more if its primary failed and recovered. */
+    private static final int MAX_EVENTS = 20;
+
+    private final ClusterStateStore store;
+    private final ConsistencyChecker checker;
+    private final FailoverMetrics metrics;
+    private long dueEpoch;
+    private long completedEpoch;
+
+    ConsistencyReconciler(ClusterStateStore store, ConsistencyChecker checker, FailoverMetrics metrics) {
+        this.store = store;
+        this.checker = checker;
+        this.metrics = metrics;
+    }
+
+    /** Returns whether the findings for the epoch have been journaled, or none are due. */
+    boolean hasCheckedInEpoch(long epoch) {
+        return completedEpoch == epoch;
+    }
+
+    /**
+     * Starts or completes the check. Call it only after every agent has been polled. Store exceptions propagate, and
+     * the next call retries.
+     */
+    void reconcile(ClusterPrimary stored, PrimaryDecisionInput input, Lease lease) {
+        long epoch = stored.record().fencingToken().epoch();
+        FailoverPhase phase = stored.record().phase();
+        boolean acceptsWrites = phase == FailoverPhase.RECOVERING || phase == FailoverPhase.STEADY;
+        if (!acceptsWrites
+                || epoch == completedEpoch
+                || input.cluster().cluster().settings().postgresql().isEmpty()) {
+            return;
+        }
+        if (epoch != dueEpoch && !store.<Boolean>read(view -> isCheckDue(view, stored.cluster(), epoch))) {
+            completedEpoch = epoch;
+            return;
+        }
+        dueEpoch = epoch;
+        List<MemberState> members = members(stored, input);
+        boolean doneWaiting = phase == FailoverPhase.STEADY || haveAllNodesRejoined(stored, members);
+        Optional<List<ConsistencyCheckResult>> results = results(stored, input, members, doneWaiting);
+        if (results.isEmpty()) {
+            return;
+        }
+        ConsistencyFindings findings = new ConsistencyFindings(members, results.get());
+        // Wait for rejoining nodes, unless the findings already need attention.
+        if (doneWaiting || findings.needsAttention()) {
+            recordFindings(stored, findings, lease);
+            completedEpoch = epoch;
+        }
+    }
+
+    /** Returns whether every reachable node is the primary or follows it. */
+    private static boolean haveAllNodesRejoined(ClusterPrimary stored, List<MemberState> members) {
+        NodeId primary = stored.record().primaryState().primary();
+        return members.stream()
+                .allMatch(member -> member.following()
+                        || member.postgres().isEmpty()
+                        || member.node().equals(primary));
+    }
+
+    private static boolean isCheckDue(StateView view, ClusterId cluster, long epoch) {
+        Set<EventType> types = Set.of(
+                EventType.FAILOVER_RECOVERING, EventType.CONSISTENCY_CHECKED, EventType.CONSISTENCY_CHECK_FAILED);
+        JournalFilter filter = new JournalFilter(
+                types, ALL.region(), Optional.of(cluster), ALL.node(), ALL.actor(), ALL.from(), ALL.to());
+        List<EventType> epochEvents = view.journal(filter, Optional.empty(), MAX_EVENTS).stream()
+                .filter(event -> Long.toString(epoch)
+                        .equals(String.valueOf(event.entry().evidence().get("epoch"))))
+                .map(event -> event.entry().type())
+                .distinct()
+                .toList();
+        return epochEvents.equals(List.of(EventType.FAILOVER_RECOVERING));
+    }
+
+    private static List<MemberState> members(ClusterPrimary stored, PrimaryDecisionInput input) {
+        NodeId primary = stored.record().primaryState().primary();
+        return input.cluster().nodes().stream()
+                .map(Node::id)
+                .map(node -> MemberState.of(
+                        node,
+                        input.verdict(node),
+                        Optional.ofNullable(input.reports().get(node))
+                                .filter(report -> report.age()
+                                                .compareTo(
+                                                        input.policy().timing().freshness())
+                                        <= 0),
+                        primary))
+                .toList();
+    }
+
+    /**
+     * Returns the check results, or empty while they are pending.
+     *
+     * @param doneWaiting whether to stop waiting for a standby
+     */
+    private Optional<List<ConsistencyCheckResult>> results(
+            ClusterPrimary stored, PrimaryDecisionInput input, List<MemberState> members, boolean doneWaiting) {
+        FailoverPolicy.Verification declared = input.policy().verification();
+        if (declared.checks().isEmpty()) {
+            return Optional.of(List.of());
+        }
+        long epoch = stored.record().fencingToken().epoch();
+        if (!checker.hasStartedInEpoch(epoch)) {
+            Optional<CheckTarget> primary =
+                    checkTarget(input, stored.record().primaryState().primary());
+            Optional<CheckTarget> standby = members.stream()
+                    .filter(MemberState::following)
+                    .findFirst()
+                    .flatMap(member -> checkTarget(input, member.node()));
+            if (primary.isEmpty() || standby.isEmpty()) {
+                return doneWaiting ? Optional.of(ConsistencyChecker.withoutStandby(declared)) : Optional.empty();
+            }
+            checker.start(epoch, declared, primary.get(), standby.get());
+        }
+        return checker.results(epoch);
+    }
+
+    private static Optional<CheckTarget> checkTarget(PrimaryDecisionInput input, NodeId id) {
+        return input.cluster().nodes().stream()
+                .filter(node -> node.id().equals(id))
+                .flatMap(node -> node.failover().agent().stream())
+                .map(agent -> new CheckTarget(id, agent))
+                .findFirst();
+    }
+
+    private void recordFindings(ClusterPrimary stored, ConsistencyFindings findings, Lease lease) {
+        long epoch = stored.record().fencingToken().epoch();
+        boolean recorded = store.change(change -> {
+            boolean due = change.primary(stored.cluster())
+                            .filter(current -> current.record().fencingToken().epoch() == epoch)
+                            .isPresent()
+                    && isCheckDue(change, stored.cluster(), epoch);
+            if (due) {
+                change.requireLease(lease);
+                PrimaryJournal.recordConsistencyFindings(change, stored, findings);
+            }
+            return due;
+        });
+        if (recorded) {
+            findings.checks().forEach(check -> metrics.recordConsistencyCheck(stored.cluster(), check));
+        }
+    }
+
+    @Override
+    public void close() {
+        checker.close();
+    }
+}

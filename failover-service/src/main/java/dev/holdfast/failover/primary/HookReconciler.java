@@ -1,0 +1,67 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.failover.hook.HookDispatcher;
+import dev.holdfast.failover.hook.HookResult;
+import dev.holdfast.failover.promotion.HookPlanner;
+import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverHook;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+
+/** Calls the hooks of one cluster that the store marks as due, and stores their results. Not thread-safe. */
+final class HookReconciler implements AutoCloseable {
+
+    private final ClusterStateStore store;
+    private final HookDispatcher dueHooks;
+    private final FailoverMetrics metrics;
+
+    HookReconciler(ClusterStateStore store, HookDispatcher dueHooks, FailoverMetrics metrics) {
+        this.store = store;
+        this.dueHooks = dueHooks;
+        this.metrics = metrics;
+    }
+
+    /** Starts due hooks and stores finished ones. Store exceptions propagate, and the next call retries. */
+    void reconcile(ClusterPrimary stored, FailoverPolicy policy, Lease lease) {
+        for (HookResult result : dueHooks.dispatch(stored.hooks().runs(), policy)) {
+            boolean recorded = store.change(change -> change.primary(stored.cluster())
+                    .filter(current -> isDue(current, result.run()))
+                    .map(current -> {
+                        change.requireLease(lease);
+                        return PrimaryJournal.recordHookResult(
+                                change, current, result, shouldAbortSwitchover(current, policy, result));
+                    })
+                    .isPresent());
+            if (recorded) {
+                metrics.recordHookCall(stored.cluster(), result.run(), result.succeeded());
+            }
+        }
+    }
+
+    private static boolean isDue(ClusterPrimary current, HookRun run) {
+        return current.hooks().runs().stream()
+                .anyMatch(known ->
+                        known.key().equals(run.key()) && known.rejectionReason().isEmpty());
+    }
+
+    private static boolean shouldAbortSwitchover(ClusterPrimary current, FailoverPolicy policy, HookResult result) {
+        HookRun run = result.run();
+        return !result.succeeded()
+                && run.kind() == ActiveFailover.Kind.SWITCHOVER
+                && run.when() == FailoverHook.When.BEFORE
+                && current.hooks().failover().filter(run.failover()::equals).isPresent()
+                && HookPlanner.shouldDeferCommands(current.record(), current.hooks())
+                && policy.hook(run.hook())
+                        .filter(hook -> hook.onFailure() == FailoverHook.OnFailure.ABORT)
+                        .isPresent();
+    }
+
+    @Override
+    public void close() {
+        dueHooks.close();
+    }
+}

@@ -1,0 +1,183 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.failover.promotion.AgentReport;
+import dev.holdfast.failover.promotion.BootstrapDecision;
+import dev.holdfast.failover.promotion.FailoverSnapshot;
+import dev.holdfast.failover.promotion.FailoverSnapshot.WriteVerification;
+import dev.holdfast.failover.promotion.Member;
+import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.NodeOpinion;
+import dev.holdfast.model.operation.Operation;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.PostgresSettings;
+import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.StateView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The known state of an active-passive cluster, from which the decider's snapshot is built.
+ *
+ * @param failingSince when an UNHEALTHY primary last passed a health check; empty for any other verdict, or if not
+ *     needed
+ * @param consistencyChecked whether the consistency check of this epoch is done or not required
+ * @param operation the operation running on the cluster; empty if there is none, or if not needed
+ */
+record PrimaryDecisionInput(
+        Instant now,
+        ClusterState.ClusterSnapshot cluster,
+        Map<NodeId, AgentReport> reports,
+        Optional<WriteVerification> verification,
+        Optional<ClusterPrimary.Pause> globalPause,
+        Optional<OperatorRequest> request,
+        Optional<Instant> failingSince,
+        boolean consistencyChecked,
+        Optional<Operation> operation) {
+
+    /** Builds the input from the store and the given reports. */
+    static PrimaryDecisionInput of(
+            StateView view, ClusterState.ClusterSnapshot cluster, Map<NodeId, AgentReport> reports) {
+        return new PrimaryDecisionInput(
+                view.now(),
+                cluster,
+                reports,
+                Optional.empty(),
+                view.globalPause().map(GlobalPause::pause),
+                Optional.empty(),
+                failingSince(view, cluster),
+                true,
+                view.activeOperations().stream()
+                        .filter(operation ->
+                                operation.cluster().equals(cluster.cluster().id()))
+                        .findFirst());
+    }
+
+    PrimaryDecisionInput withVerification(Optional<WriteVerification> newest, boolean checked) {
+        return new PrimaryDecisionInput(
+                now, cluster, reports, newest, globalPause, request, failingSince, checked, operation);
+    }
+
+    PrimaryDecisionInput withRequest(OperatorRequest operatorRequest) {
+        return new PrimaryDecisionInput(
+                now,
+                cluster,
+                reports,
+                verification,
+                globalPause,
+                Optional.of(operatorRequest),
+                failingSince,
+                consistencyChecked,
+                operation);
+    }
+
+    /**
+     * Counts back from the time of the verdict, because the observers' clocks may differ. An isolated observer may have
+     * seen failures for hours, so the duration is capped at the maximum detection time.
+     */
+    private static Optional<Instant> failingSince(StateView view, ClusterState.ClusterSnapshot cluster) {
+        Duration maxDetectionTime = cluster.cluster()
+                .settings()
+                .check()
+                .regionalVariants()
+                .map(HealthCheck::maxDetectionTime)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        return cluster.primary()
+                .flatMap(requirePrimary ->
+                        cluster.healthOf(requirePrimary.record().primaryState().primary()))
+                .filter(health -> health.status() == HealthStatus.UNHEALTHY)
+                .map(health -> view.opinionsOn(health.node()).stream()
+                        .map(NodeOpinion::failedFor)
+                        .map(failedFor -> failedFor.compareTo(maxDetectionTime) < 0 ? failedFor : maxDetectionTime)
+                        .max(Comparator.naturalOrder())
+                        .map(health.since()::minus)
+                        .orElse(health.since())
+                        // The node may have failed right after its last successful check.
+                        .minus(cluster.cluster().settings().check().interval()));
+    }
+
+    FailoverPolicy policy() {
+        return cluster.cluster().settings().failover().orElseThrow();
+    }
+
+    /** Returns the members. A node that is out of service remains a standby but is not a candidate. */
+    List<Member> members() {
+        return cluster.nodes().stream()
+                .map(node ->
+                        new Member(node.id(), node.region(), node.failover().priority(), isIneligible(node)))
+                .toList();
+    }
+
+    private static boolean isIneligible(Node node) {
+        return node.failover().nofailover() || node.adminState() != AdminState.ENABLED;
+    }
+
+    HealthStatus verdict(NodeId node) {
+        return cluster.healthOf(node).map(NodeHealth::status).orElse(HealthStatus.UNKNOWN);
+    }
+
+    Map<NodeId, HealthStatus> verdicts() {
+        Map<NodeId, HealthStatus> verdicts = new HashMap<>();
+        cluster.nodes().forEach(node -> verdicts.put(node.id(), verdict(node.id())));
+        return verdicts;
+    }
+
+    /** Decides which node becomes the first primary. */
+    BootstrapDecision decideBootstrap() {
+        Optional<WebhookSettings> service = cluster.cluster().settings().webhook();
+        return service.isPresent()
+                ? BootstrapDecision.decideForWebhookCluster(
+                        now, cluster.cluster().version(), service.get().primary(), members(), verdicts())
+                : BootstrapDecision.decide(now, policy(), members(), reports, verdicts());
+    }
+
+    /** Decides which node to adopt as the primary when the stored record is stale. */
+    BootstrapDecision decideAdoption() {
+        return BootstrapDecision.decideAdoption(now, policy(), members(), reports, verdicts());
+    }
+
+    /** Returns the cluster's own pause, or else the global pause. */
+    Optional<ClusterPrimary.Pause> effectivePause(ClusterPrimary requirePrimary) {
+        return requirePrimary.paused().or(() -> globalPause);
+    }
+
+    FailoverSnapshot snapshot(ClusterPrimary requirePrimary) {
+        return new FailoverSnapshot(
+                now,
+                policy(),
+                requirePrimary.record(),
+                members(),
+                reports,
+                verdict(requirePrimary.record().primaryState().primary()),
+                effectivePause(requirePrimary).isPresent(),
+                verification,
+                request,
+                parameters(),
+                failingSince,
+                consistencyChecked,
+                operation);
+    }
+
+    /** Returns the declared PostgreSQL parameters. */
+    Map<String, String> parameters() {
+        return cluster.cluster()
+                .settings()
+                .postgresql()
+                .map(PostgresSettings::parameters)
+                .orElse(Map.of());
+    }
+}

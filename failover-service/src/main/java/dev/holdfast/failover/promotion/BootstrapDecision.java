@@ -1,0 +1,191 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.failover.promotion.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides the first primary of a cluster that has none in the store. A database is created only if every node reports
+ * that it has none. An existing primary is adopted if it is the only one.
+ */
+public sealed interface BootstrapDecision {
+
+    /** The token of the first record, and of the commands before it, if the agents have never accepted a command. */
+    FencingToken FIRST_TOKEN = new FencingToken(1, 1);
+
+    /** Create a new, empty database on this node. */
+    record Create(NodeId node, FencingToken fencingToken) implements BootstrapDecision {}
+
+    /** Start the existing, stopped database. */
+    record Start(NodeId node, FencingToken fencingToken) implements BootstrapDecision {}
+
+    /** Adopt the node as the primary by storing this record. */
+    record Adopt(PrimaryRecord record) implements BootstrapDecision {}
+
+    /** No action is possible yet, for this reason. */
+    record Wait(String reason) implements BootstrapDecision {}
+
+    /**
+     * Decides the next bootstrap step of a PostgreSQL cluster.
+     *
+     * @param reports the latest report of each agent that has ever responded
+     * @param verdicts the observers' verdict on each node
+     */
+    static BootstrapDecision decide(
+            Instant now,
+            FailoverPolicy policy,
+            List<Member> members,
+            Map<NodeId, AgentReport> reports,
+            Map<NodeId, HealthStatus> verdicts) {
+        Duration freshness = policy.timing().freshness();
+        List<NodeId> unreachable = members.stream()
+                .map(Member::id)
+                .filter(id -> !reports.containsKey(id) || reports.get(id).age().compareTo(freshness) > 0)
+                .toList();
+        if (members.isEmpty() || !unreachable.isEmpty()) {
+            return new Wait("bootstrap requires a response from every node's agent; unreachable: " + unreachable);
+        }
+        List<AgentReport> withData = members.stream()
+                .map(member -> reports.get(member.id()))
+                .filter(report -> report.postgres() != Postgres.ABSENT)
+                .toList();
+        if (withData.isEmpty()) {
+            return members.stream()
+                    .filter(member -> !member.nofailover())
+                    .min(Comparator.comparingInt(Member::priority).reversed().thenComparing(Member::id))
+                    .<BootstrapDecision>map(member -> new Create(member.id(), highestToken(reports.values())))
+                    .orElse(new Wait("every node is tagged nofailover or out of service"));
+        }
+        List<AgentReport> primaries = withData.stream()
+                .filter(report -> report.role() == Role.PRIMARY)
+                .toList();
+        if (primaries.size() != 1) {
+            return new Wait("exactly one of the nodes that have a database must be a primary (found "
+                    + primaries.stream().map(AgentReport::node).toList() + ")");
+        }
+        AgentReport primary = primaries.getFirst();
+        if (primary.isDown()) {
+            return new Start(primary.node(), highestToken(reports.values()));
+        }
+        if (!primary.isPrimary() || verdicts.get(primary.node()) != HealthStatus.HEALTHY) {
+            return new Wait("waiting for the observers to report " + primary.node() + " as HEALTHY");
+        }
+        return new Adopt(initialRecord(now, policy, members, primary, nextToken(reports.values())));
+    }
+
+    /**
+     * Decides how to replace a stale record on operator request. The only primary is adopted as it is, whether running
+     * or stopped.
+     */
+    static BootstrapDecision decideAdoption(
+            Instant now,
+            FailoverPolicy policy,
+            List<Member> members,
+            Map<NodeId, AgentReport> reports,
+            Map<NodeId, HealthStatus> verdicts) {
+        return switch (decide(now, policy, members, reports, verdicts)) {
+            case Start stopped -> {
+                AgentReport primary = Objects.requireNonNull(reports.get(stopped.node()));
+                yield primary.wal().stoppedCleanly()
+                        ? new Adopt(initialRecord(now, policy, members, primary, nextToken(reports.values())))
+                        : new Wait("the timeline on which " + stopped.node()
+                                + " stopped is unknown; delete the cluster and declare it again to start the node");
+            }
+            case Create ignored -> new Wait("no node has a database");
+            case Adopt adopt -> adopt;
+            case Wait waiting -> waiting;
+        };
+    }
+
+    /** Returns a token that every agent accepts. Using it does not increase it, so commands can be repeated. */
+    private static FencingToken highestToken(Collection<AgentReport> reports) {
+        return reports.stream()
+                .map(AgentReport::acceptedToken)
+                .filter(acceptedToken -> acceptedToken.compareTo(FIRST_TOKEN) > 0)
+                .max(Comparator.naturalOrder())
+                .orElse(FIRST_TOKEN);
+    }
+
+    /** Returns a token that supersedes all commands that the agents accepted under a previous record. */
+    private static FencingToken nextToken(Collection<AgentReport> reports) {
+        FencingToken highest = highestToken(reports);
+        long step = reports.stream()
+                .mapToLong(report -> report.acceptedToken().step())
+                .max()
+                .orElse(0);
+        return highest.equals(FIRST_TOKEN) ? FIRST_TOKEN : new FencingToken(highest.epoch() + 1, step + 1);
+    }
+
+    private static PrimaryRecord initialRecord(
+            Instant now, FailoverPolicy policy, List<Member> members, AgentReport primary, FencingToken fencingToken) {
+        Set<NodeId> standbys = new HashSet<>(members.stream().map(Member::id).toList());
+        standbys.remove(primary.node());
+        int required = Math.min(policy.synchronousStandbys(), standbys.size());
+        boolean waiting = policy.durability() == FailoverPolicy.Durability.QUORUM && required > 0;
+        PrimaryRecord record = PrimaryRecord.initial(
+                primary.node(),
+                primary.position().timeline(),
+                waiting ? new SyncQuorum(required, standbys) : SyncQuorum.NONE,
+                now);
+        PrimaryState primaryState = record.primaryState();
+        return record.withFencingToken(fencingToken)
+                .with(primaryState.withSettings(
+                        primaryState.guaranteed(), primaryState.desired(), fencingToken.step()));
+    }
+
+    /**
+     * Decides the bootstrap of a webhook cluster, whose nodes cannot be queried for their role. The declared primary,
+     * or else the node with the highest priority, is chosen and then promoted.
+     *
+     * @param version the cluster's revision, which becomes the first epoch because it exceeds every epoch of a deleted
+     *     cluster
+     */
+    static BootstrapDecision decideForWebhookCluster(
+            Instant now,
+            Revision version,
+            Optional<NodeId> declared,
+            List<Member> members,
+            Map<NodeId, HealthStatus> verdicts) {
+        Optional<NodeId> first = declared.or(() -> members.stream()
+                .filter(member -> !member.nofailover())
+                .min(Comparator.comparingInt(Member::priority).reversed().thenComparing(Member::id))
+                .map(Member::id));
+        if (first.isEmpty()) {
+            return new Wait("every node is tagged nofailover or out of service");
+        }
+        if (verdicts.get(first.get()) != HealthStatus.HEALTHY) {
+            return new Wait("waiting for the observers to report " + first.get() + " as HEALTHY");
+        }
+        return new Adopt(PrimaryRecord.initial(first.get(), 1, SyncQuorum.NONE, now)
+                .withFencingToken(new FencingToken(version.value(), FIRST_TOKEN.step()))
+                .transitionTo(FailoverPhase.REPOINTING, now, Optional.empty()));
+    }
+
+    /** Returns the command that this decision requires, if any. */
+    default Optional<NodeCommand> command() {
+        return switch (this) {
+            case Create create -> Optional.of(new NodeCommand.Create(create.node(), create.fencingToken()));
+            case Start start -> Optional.of(new NodeCommand.Resume(start.node(), start.fencingToken()));
+            case Adopt ignored -> Optional.empty();
+            case Wait ignored -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,602 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.failover.promotion.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.FailoverPolicy.Durability;
+import dev.holdfast.model.replication.FailoverPolicy.OnCrash;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Predicates and queries on a snapshot, shared by transition guards, transition actions and command planning. */
+record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) {
+
+    PrimaryRecord record() {
+        return snapshot.record();
+    }
+
+    PrimaryState primaryState() {
+        return record().primaryState();
+    }
+
+    NodeId primary() {
+        return primaryState().primary();
+    }
+
+    FailoverPolicy policy() {
+        return snapshot.policy();
+    }
+
+    /** Returns whether async durability is declared. It is in effect once {@link #reliesOnLease} holds. */
+    boolean isDeclaredAsync() {
+        return policy().durability() == Durability.ASYNC;
+    }
+
+    /**
+     * Returns whether async durability is in effect: commits need no standby, and only the lease limits how long the
+     * primary acknowledges them.
+     */
+    boolean reliesOnLease() {
+        return primaryState().reliesOnLease();
+    }
+
+    /** Returns whether only a successful fence hook proves that the old primary has stopped. */
+    boolean usesFenceHook() {
+        return policy().durability() == Durability.FENCE;
+    }
+
+    /** Returns whether nothing is guaranteed about the WAL that standbys have. */
+    boolean lacksQuorumGuarantee() {
+        return reliesOnLease() || usesFenceHook();
+    }
+
+    FailoverConditions with(PrimaryRecord next) {
+        return new FailoverConditions(snapshot.with(next), rules);
+    }
+
+    FailoverConditions withoutRequest() {
+        return new FailoverConditions(snapshot.withoutRequest(), rules);
+    }
+
+    Optional<Member> member(NodeId node) {
+        return snapshot.members().stream()
+                .filter(member -> member.id().equals(node))
+                .findFirst();
+    }
+
+    List<NodeId> otherNodes() {
+        return snapshot.members().stream()
+                .map(Member::id)
+                .filter(node -> !node.equals(primary()))
+                .toList();
+    }
+
+    Optional<AgentReport> latestReport(NodeId node) {
+        return Optional.ofNullable(snapshot.reports().get(node));
+    }
+
+    /** Returns the node's report if it is within the freshness period. */
+    Optional<AgentReport> freshReport(NodeId node) {
+        return latestReport(node)
+                .filter(report -> report.age().compareTo(policy().timing().freshness()) <= 0);
+    }
+
+    /** Returns the node's fresh report if the node has accepted the current epoch. */
+    Optional<AgentReport> freshReportInEpoch(NodeId node) {
+        return freshReport(node).filter(this::isInCurrentEpoch);
+    }
+
+    boolean isInCurrentEpoch(AgentReport report) {
+        return report.acceptedToken().epoch() == record().fencingToken().epoch();
+    }
+
+    boolean hasPhaseLasted(Duration limit) {
+        return !snapshot.now().isBefore(record().since().plus(limit));
+    }
+
+    /**
+     * Returns whether the agent reports the primary as down. A fenced primary was stopped by a command and is resumed
+     * instead.
+     */
+    boolean isPrimaryCrashed() {
+        return freshReport(primary())
+                .filter(report -> report.isDown() && report.postgres() != Postgres.FENCED)
+                .isPresent();
+    }
+
+    boolean isPrimarySuspect() {
+        return !isPrimaryBeingRestarted()
+                && (snapshot.verdict() == HealthStatus.UNHEALTHY
+                        || (policy().onCrash() == OnCrash.FAIL_OVER && isPrimaryCrashed())
+                        || isPrimaryStuck());
+    }
+
+    /** Returns whether the primary's agent knows that it cannot commit: its restart takes too long, or its storage has stalled. */
+    boolean isPrimaryStuck() {
+        return new PrimaryDowntime(this).exceedsStartTimeout()
+                || writesStalledFor(primary()).isPresent();
+    }
+
+    /** Returns how long the node's storage has completed no write; empty if it works or the node is unreachable. */
+    Optional<Duration> writesStalledFor(NodeId node) {
+        return freshReport(node).flatMap(report -> report.conditions().writesStalledFor());
+    }
+
+    /** A delayed standby starts no WAL receiver while it delays a commit, so it cannot follow a new primary in time. */
+    boolean isDelayed(NodeId node) {
+        return latestReport(node)
+                .filter(report -> report.conditions().applyDelay().isPositive())
+                .isPresent();
+    }
+
+    /**
+     * Returns whether the primary's agent reports it as serving: PostgreSQL runs as the primary of this epoch, accepts
+     * new sessions, and has enough standbys to acknowledge commits. This outweighs observers that cannot reach it.
+     * Always false for a webhook cluster, which has no agents.
+     */
+    boolean isPrimaryServing() {
+        return !usesFenceHook()
+                && writesStalledFor(primary()).isEmpty()
+                && latestReport(primary())
+                        .filter(report -> isResponsive(report) && report.isPrimary() && isInCurrentEpoch(report))
+                        .filter(report ->
+                                lacksQuorumGuarantee() || isInRepointingGracePeriod() || hasConnectedQuorum(report))
+                        .isPresent();
+    }
+
+    /**
+     * An agent that has proved the observers wrong gets a longer timeout. Whatever slows their checks also slows its
+     * responses, and while the verdict stays UNHEALTHY, each late response would otherwise cause a failover.
+     */
+    private boolean isResponsive(AgentReport report) {
+        Duration maxAge = policy().timing().freshness().multipliedBy(2);
+        return !report.freshness().overdue()
+                || (isBlockedByServingPrimary() && report.age().compareTo(maxAge) <= 0);
+    }
+
+    /** Returns whether the standbys were repointed so recently that they may not have connected yet. */
+    private boolean isInRepointingGracePeriod() {
+        return record().phase() == FailoverPhase.REPOINTING
+                && !hasPhaseLasted(policy().timing().promote());
+    }
+
+    /** Uses the primary's report, or the standbys' reports while the primary is changing its settings. */
+    private boolean hasConnectedQuorum(AgentReport report) {
+        SyncQuorum guaranteed = primaryState().guaranteed();
+        return report.sender()
+                .map(sender -> guaranteed.standbys().stream()
+                                .filter(sender.flushed()::containsKey)
+                                .count()
+                        >= guaranteed.required())
+                .orElseGet(this::hasEnoughFollowers);
+    }
+
+    boolean isPrimaryLost() {
+        return isPrimarySuspect() && !isPrimaryServing();
+    }
+
+    /** Returns whether failover is blocked only because the agent reports the primary as serving. */
+    boolean isBlockedByServingPrimary() {
+        return isBlockedBy(Rejection.Code.PRIMARY_STILL_SERVING);
+    }
+
+    /** Returns whether a failed test write is the only evidence against the primary. */
+    boolean isBlockedByFailedVerification() {
+        return isBlockedBy(Rejection.Code.VERIFICATION_FAILED)
+                && !isPrimarySuspect()
+                && staleRecordRejection().isEmpty();
+    }
+
+    private boolean isBlockedBy(Rejection.Code code) {
+        return record().blocked().map(Rejection::code).filter(code::equals).isPresent();
+    }
+
+    /**
+     * Returns whether a requested restart is in progress. This needs a fresh report, because an unreachable primary may
+     * have failed.
+     */
+    boolean isPrimaryBeingRestarted() {
+        return record().maintenanceTasks()
+                        .pendingRestart(primary())
+                        .filter(restart -> snapshot.now().isBefore(restart.until()))
+                        .isPresent()
+                && freshReport(primary()).isPresent();
+    }
+
+    boolean isPrimaryHealthy() {
+        return staleRecordRejection().isEmpty()
+                && snapshot.verdict() == HealthStatus.HEALTHY
+                && writesStalledFor(primary()).isEmpty()
+                && freshReport(primary()).filter(AgentReport::isPrimary).isPresent();
+    }
+
+    boolean isPrimaryRunningInEpoch() {
+        return freshReportInEpoch(primary()).filter(AgentReport::isPrimary).isPresent();
+    }
+
+    boolean isFollowingPrimary(NodeId node) {
+        return freshReportInEpoch(node)
+                .filter(report -> report.isConsistentStandby()
+                        && report.upstream().filter(primary()::equals).isPresent())
+                .isPresent();
+    }
+
+    boolean hasEnoughFollowers() {
+        return primaryState().desired().standbys().stream()
+                        .filter(this::isFollowingPrimary)
+                        .count()
+                >= primaryState().desired().required();
+    }
+
+    boolean isFullyRecovered() {
+        return isPrimaryRunningInEpoch()
+                && primaryState().guaranteed().equals(primaryState().desired())
+                && otherNodes().stream()
+                        .allMatch(node -> freshReport(node).isEmpty()
+                                || (isFollowingPrimary(node)
+                                        && !record().pendingReinit().contains(node)));
+    }
+
+    boolean isOperationRunning() {
+        return switch (record().phase()) {
+            case STEADY, SUSPECTED, BLOCKED -> false;
+            case FENCING, PROMOTING, REPOINTING, VERIFYING, RECOVERING -> true;
+        };
+    }
+
+    boolean isSwitchover() {
+        return record().activeFailover()
+                .filter(failover -> failover.kind() == ActiveFailover.Kind.SWITCHOVER)
+                .isPresent();
+    }
+
+    /**
+     * Returns the failover that is selecting a candidate. The options of an earlier failover do not apply when its
+     * candidate fails.
+     */
+    private Optional<ActiveFailover> failoverInFencing() {
+        return record().activeFailover().filter(running -> record().phase() == FailoverPhase.FENCING);
+    }
+
+    /** Returns whether an operator allowed data loss for the current failover. */
+    boolean isDataLossAllowed() {
+        return failoverInFencing().flatMap(ActiveFailover::allowDataLoss).isPresent();
+    }
+
+    /**
+     * Returns the standby that is catching up before promotion. While it is set, the old primary cannot acknowledge
+     * writes.
+     */
+    Optional<ActiveFailover.CatchingUp> catchingUp() {
+        return failoverInFencing().flatMap(ActiveFailover::catchingUp);
+    }
+
+    boolean hasVerificationResult(boolean passed) {
+        return snapshot.verification()
+                .filter(found -> found.epoch() == record().fencingToken().epoch() && found.passed() == passed)
+                .isPresent();
+    }
+
+    /** Returns the reachable standbys that a failover would detach. */
+    List<NodeId> readyStandbys() {
+        Set<NodeId> counted = standbysToDetach();
+        return otherNodes().stream()
+                .filter(counted::contains)
+                .filter(node -> !record().pendingReinit().contains(node))
+                .filter(node -> freshReport(node)
+                        .filter(AgentReport::isConsistentStandby)
+                        .isPresent())
+                .filter(node -> writesStalledFor(node).isEmpty())
+                .toList();
+    }
+
+    /**
+     * Returns the standbys that count in a failover, normally the guaranteed quorum. All standbys count if there is no
+     * guarantee or data loss is allowed. They also do in a failover if no quorum standby is eligible, because another
+     * standby can catch up from the quorum.
+     */
+    Set<NodeId> standbysToDetach() {
+        Set<NodeId> guaranteed = primaryState().guaranteed().standbys();
+        boolean switchingOver = failoverInFencing().isPresent() && isSwitchover();
+        boolean needsAnother =
+                !guaranteed.isEmpty() && !switchingOver && guaranteed.stream().noneMatch(this::isEligible);
+        return lacksQuorumGuarantee() || isDataLossAllowed() || needsAnother ? Set.copyOf(otherNodes()) : guaranteed;
+    }
+
+    /**
+     * Returns a rejection if agents have accepted commands from a newer record. The stored guarantees may have been
+     * withdrawn since then, so no action is taken, even if the record's own token grows, until an operator adopts the
+     * current primary.
+     */
+    Optional<Rejection> staleRecordRejection() {
+        Optional<Rejection> known =
+                record().blocked().filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD);
+        return known.or(() -> snapshot.reports().values().stream()
+                .filter(report -> isPrimaryOrSyncStandby(report.node()))
+                .filter(report -> report.acceptedToken().compareTo(record().fencingToken()) > 0)
+                .max(Comparator.comparing(AgentReport::acceptedToken))
+                .map(report -> new Rejection(
+                        Rejection.Code.STALE_RECORD,
+                        report.node() + " has accepted step "
+                                + report.acceptedToken().step() + " of epoch "
+                                + report.acceptedToken().epoch() + ", but the store is at step "
+                                + record().fencingToken().step() + " of epoch "
+                                + record().fencingToken().epoch()
+                                + "; the store is outdated, or another control plane also manages the cluster")));
+    }
+
+    /** A joining node may still have a fencing token from an unrelated, earlier record. */
+    private boolean isPrimaryOrSyncStandby(NodeId node) {
+        return node.equals(primary())
+                || primaryState().desired().standbys().contains(node)
+                || primaryState().guaranteed().standbys().contains(node);
+    }
+
+    /** Returns why no automatic failover can start; empty if one can. */
+    Optional<Rejection> automaticFailoverRejection() {
+        Optional<Rejection> stale = staleRecordRejection();
+        if (stale.isPresent()) {
+            return stale;
+        }
+        if (snapshot.paused()) {
+            return rejection(Rejection.Code.PAUSED, "automatic failover is paused");
+        }
+        if (isUnconfirmedPrimaryStarting() && !isPrimaryStuck()) {
+            return rejection(
+                    Rejection.Code.VERDICT_UNKNOWN,
+                    primary() + " was promoted without confirmation, and its server is "
+                            + "starting; a failover would interrupt that");
+        }
+        if (primaryState().confirmed()
+                && snapshot.verdict() != HealthStatus.UNHEALTHY
+                && !isPrimaryCrashed()
+                && !isPrimaryStuck()) {
+            return rejection(
+                    Rejection.Code.VERDICT_UNKNOWN,
+                    "no quorum of observers reports " + primary() + " as UNHEALTHY; the verdict is "
+                            + snapshot.verdict()
+                            + new PrimaryDowntime(this)
+                                    .downSince()
+                                    .map(since -> "; it has been down since " + since + ", and its start timeout is "
+                                            + policy().timing().start().toMillis() + " ms")
+                                    .orElse(""));
+        }
+        if (primaryState().confirmed() && isPrimaryServing()) {
+            return rejection(
+                    Rejection.Code.PRIMARY_STILL_SERVING,
+                    "the observers report " + primary() + " as " + snapshot.verdict()
+                            + ", but its agent reports that it is serving as the primary"
+                            + (lacksQuorumGuarantee() ? "" : " with enough standbys connected"));
+        }
+        Optional<Rejection> rejected =
+                backoffRejection().or(this::flappingRejection).or(this::standbysRejection);
+        // Do not stop a starting server for a candidate that could not be promoted afterward.
+        return rejected.isPresent() || !isPrimaryStuck()
+                ? rejected
+                : new CandidateSelector(this).readyStandbysRejection();
+    }
+
+    /** Returns the wait after an aborted attempt, with the errors that agents report. */
+    Optional<Rejection> backoffRejection() {
+        if (!snapshot.now().isBefore(record().notBefore())) {
+            return Optional.empty();
+        }
+        String causes = snapshot.members().stream()
+                .flatMap(member -> freshReport(member.id())
+                        .flatMap(report -> report.conditions().commandFailure())
+                        .map(failure -> "; " + member.id() + ": " + failure)
+                        .stream())
+                .collect(Collectors.joining());
+        return rejection(
+                Rejection.Code.RECENTLY_ABORTED,
+                "the last attempt was aborted, and the next starts at " + record().notBefore() + causes);
+    }
+
+    Optional<Rejection> flappingRejection() {
+        FailoverPolicy.Flapping flapping = policy().flapping();
+        long recent = record().failovers().stream()
+                .filter(at -> at.plus(flapping.window()).isAfter(snapshot.now()))
+                .count();
+        return primaryState().confirmed() && recent >= flapping.limit()
+                ? rejection(
+                        Rejection.Code.FLAPPING,
+                        recent + " automatic failovers occurred within " + flapping.window()
+                                + "; an operator must acknowledge them before the next one")
+                : Optional.empty();
+    }
+
+    /**
+     * In async durability, returns whether an unconfirmed primary was promoted and is in recovery. Its lease is not
+     * renewed during fencing, which stops the server, so repeated failover attempts would never let it finish.
+     */
+    private boolean isUnconfirmedPrimaryStarting() {
+        return reliesOnLease()
+                && !primaryState().confirmed()
+                && freshReport(primary())
+                        .filter(report -> report.role() == Role.PRIMARY && report.postgres() == Postgres.STARTING)
+                        .isPresent();
+    }
+
+    /** Returns why the reachable standbys cannot support a failover. */
+    Optional<Rejection> standbysRejection() {
+        if (!primaryState().confirmed()
+                && freshReport(primary()).filter(AgentReport::canBeDetached).isPresent()) {
+            return Optional.empty();
+        }
+        List<NodeId> ready = readyStandbys();
+        int needed = lacksQuorumGuarantee() || isDataLossAllowed()
+                ? 1
+                : rules.requiredDetachCount(primaryState().guaranteed());
+        if (usesFenceHook() && ready.isEmpty()) {
+            return rejection(
+                    Rejection.Code.TOO_FEW_STANDBYS, "no standby is HEALTHY, so there is no candidate to promote");
+        }
+        if (!lacksQuorumGuarantee()
+                && !isDataLossAllowed()
+                && primaryState().guaranteed().guaranteesNothing()) {
+            return rejection(
+                    Rejection.Code.TOO_FEW_STANDBYS, "no standby is yet proven to have every acknowledged write");
+        }
+        List<NodeId> inQuorum = lacksQuorumGuarantee() || isDataLossAllowed()
+                ? ready
+                : ready.stream()
+                        .filter(primaryState().guaranteed().standbys()::contains)
+                        .toList();
+        if (inQuorum.size() < needed) {
+            return rejection(
+                    Rejection.Code.TOO_FEW_STANDBYS,
+                    "with quorum " + primaryState().guaranteed() + ", " + needed
+                            + " standbys must be detached, but only " + inQuorum.size() + " can be: " + inQuorum);
+        }
+        if (ready.stream().noneMatch(this::isEligible)) {
+            return rejection(Rejection.Code.NO_CANDIDATE, "every reachable standby is tagged nofailover: " + ready);
+        }
+        return Optional.empty();
+    }
+
+    boolean isEligible(NodeId node) {
+        Optional<NodeId> target = failoverInFencing().flatMap(ActiveFailover::target);
+        return member(node).filter(member -> !member.nofailover()).isPresent()
+                && target.map(node::equals).orElse(true);
+    }
+
+    /** Returns the positions of the counted standbys that have provably stopped receiving WAL. */
+    Map<NodeId, WalPosition> detachedPositions() {
+        Map<NodeId, WalPosition> proven = new HashMap<>();
+        for (NodeId node : standbysToDetach()) {
+            if (!node.equals(primary()) && !record().pendingReinit().contains(node)) {
+                latestReport(node).filter(this::isDetached).ifPresent(report -> proven.put(node, report.position()));
+            }
+        }
+        return proven;
+    }
+
+    /** Returns whether the node is prepared for promotion once the primary has stopped. */
+    boolean isPrepared(AgentReport report) {
+        return isInCurrentEpoch(report) && report.isConsistentStandby() && report.promotable() == Promotable.PREPARED;
+    }
+
+    /** Returns whether the node was fenced in this epoch. It stays stopped until another command arrives. */
+    boolean isFenced(NodeId node) {
+        return latestReport(node)
+                .filter(report -> isInCurrentEpoch(report) && report.postgres() == Postgres.FENCED)
+                .isPresent();
+    }
+
+    boolean isDetached(AgentReport report) {
+        return isInCurrentEpoch(report)
+                && report.isConsistentStandby()
+                && report.isDetached()
+                && !mayFollowAgain(report);
+    }
+
+    /**
+     * Returns whether the node is catching up from another standby, or was at the time of the report, and must detach
+     * again.
+     */
+    private boolean mayFollowAgain(AgentReport report) {
+        return catchingUp()
+                .filter(catchUp -> catchUp.node().equals(report.node()))
+                .filter(catchUp ->
+                        catchUp.source().isPresent() || report.acceptedToken().compareTo(record().fencingToken()) < 0)
+                .isPresent();
+    }
+
+    /**
+     * Returns the proven final position of the designated primary, which covers every acknowledged write. The node was
+     * either stopped cleanly or never promoted, so it cannot acknowledge more.
+     */
+    Optional<WalPosition> primaryFinalPosition() {
+        return latestReport(primary())
+                .filter(this::isInCurrentEpoch)
+                .filter(report -> (!primaryState().confirmed() && isDetached(report))
+                        || (report.postgres() == Postgres.FENCED && report.wal().stoppedCleanly()))
+                .map(AgentReport::position);
+    }
+
+    /**
+     * In async durability, returns whether the old primary can no longer acknowledge writes. Either its last lease has
+     * expired, or its agent reports it as stopped or never promoted and rejects older commands to start it.
+     */
+    boolean isOldPrimaryUnableToCommit() {
+        boolean reportedStopped = latestReport(primary())
+                .filter(this::isInCurrentEpoch)
+                .filter(report ->
+                        report.postgres() == Postgres.FENCED || (!primaryState().confirmed() && isDetached(report)))
+                .isPresent();
+        return reportedStopped || isLeaseExpired();
+    }
+
+    private boolean isLeaseExpired() {
+        return leaseExpiry()
+                .filter(end -> rules.isLeaseExpired(end, snapshot.now()))
+                .isPresent();
+    }
+
+    /**
+     * In async durability, returns when the old primary's last lease has expired on any clock; empty if not yet known.
+     */
+    private Optional<Instant> leaseExpiry() {
+        return primaryState()
+                .lease()
+                .flatMap(PrimaryState.Lease::until)
+                .map(until -> until.plus(policy().timing().leaseMargin()));
+    }
+
+    /**
+     * Returns whether the fence timeout has elapsed. If the primary has a lease, the timeout starts when the lease
+     * expires.
+     */
+    boolean isFencingTimedOut() {
+        Duration fence = policy().timing().fence();
+        return reliesOnLease()
+                ? leaseExpiry()
+                        .filter(end -> !snapshot.now().isBefore(end.plus(fence)))
+                        .isPresent()
+                : hasPhaseLasted(fence);
+    }
+
+    /**
+     * In async durability, returns whether to stop waiting for reachable standbys to detach. Until then, they may have
+     * more WAL than the others.
+     */
+    boolean isDetachWaitOver() {
+        Duration half = policy().timing().fence().dividedBy(2);
+        return leaseExpiry()
+                .filter(end -> !snapshot.now().isBefore(end.plus(half)))
+                .isPresent();
+    }
+
+    /** In async durability, returns whether the primary has recovered before an automatic failover changed anything. */
+    boolean isFailoverUnnecessary() {
+        return reliesOnLease()
+                && primaryState().confirmed()
+                && !isOldPrimaryUnableToCommit()
+                && isPrimaryHealthy()
+                && record().activeFailover()
+                        .filter(failover -> failover.kind() == ActiveFailover.Kind.AUTOMATIC_FAILOVER)
+                        .isPresent();
+    }
+
+    private static Optional<Rejection> rejection(Rejection.Code code, String reason) {
+        return Optional.of(new Rejection(code, Objects.requireNonNull(reason)));
+    }
+}

@@ -1,0 +1,277 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.failover.promotion.OperatorRequest.Reinitialize;
+import dev.holdfast.failover.promotion.OperatorRequest.Restart;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.topology.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Validates, records and completes operator requests to reinitialize or restart individual nodes. The commands are
+ * derived from the record, so they carry its fencing token and never conflict with those of a failover.
+ */
+final class NodeMaintenancePlanner {
+
+    private NodeMaintenancePlanner() {}
+
+    static Optional<Rejection> rejection(FailoverConditions failoverConditions, Reinitialize request) {
+        NodeId node = request.node();
+        if (node.equals(failoverConditions.primary())) {
+            return rejection(
+                    Rejection.Code.NODE_IS_PRIMARY,
+                    node + " is the primary and cannot be reinitialized; switch over to another node first");
+        }
+        boolean recovering = failoverConditions.record().phase() == FailoverPhase.RECOVERING;
+        Optional<Rejection> notSteady =
+                recovering ? unhealthyPrimaryRejection(failoverConditions) : notSteadyRejection(failoverConditions);
+        if (notSteady.isPresent()) {
+            return notSteady;
+        }
+        if (failoverConditions.record().maintenanceTasks().clones().containsKey(node)) {
+            return rejection(Rejection.Code.OPERATION_IN_PROGRESS, node + " is already being reinitialized");
+        }
+        return pendingRestartRejection(failoverConditions)
+                .or(() -> quorumLossRejection(
+                        failoverConditions,
+                        node,
+                        "it is reinitialized; add a standby first, or lower "
+                                + "postgresql.failover.synchronousStandbys"));
+    }
+
+    static Optional<Rejection> rejection(FailoverConditions failoverConditions, Restart request) {
+        NodeId node = request.node();
+        Optional<Rejection> rejected =
+                notSteadyRejection(failoverConditions).or(() -> pendingRestartRejection(failoverConditions));
+        if (rejected.isPresent()) {
+            return rejected;
+        }
+        if (failoverConditions.record().pendingReinit().contains(node)) {
+            return rejection(Rejection.Code.OPERATION_IN_PROGRESS, node + " is being reinitialized");
+        }
+        if (failoverConditions.freshReport(node).isEmpty()) {
+            return rejection(Rejection.Code.AGENT_UNREACHABLE, "the agent of " + node + " is unreachable");
+        }
+        return request.force()
+                ? Optional.empty()
+                : quorumLossRejection(
+                        failoverConditions,
+                        node,
+                        "it follows the primary again; add a standby first, or force the restart");
+    }
+
+    /** Requires a healthy primary and no running failover or switchover. */
+    private static Optional<Rejection> notSteadyRejection(FailoverConditions failoverConditions) {
+        return failoverConditions.isOperationRunning()
+                ? OperatorRequestValidator.inProgressRejection(failoverConditions)
+                : unhealthyPrimaryRejection(failoverConditions);
+    }
+
+    private static Optional<Rejection> unhealthyPrimaryRejection(FailoverConditions failoverConditions) {
+        FailoverPhase phase = failoverConditions.record().phase();
+        boolean suspected = phase == FailoverPhase.SUSPECTED || phase == FailoverPhase.BLOCKED;
+        return !suspected && failoverConditions.isPrimaryRunningInEpoch()
+                ? Optional.empty()
+                : rejection(
+                        Rejection.Code.PRIMARY_UNHEALTHY,
+                        "a writable primary is required, but " + failoverConditions.primary() + " may have failed");
+    }
+
+    private static Optional<Rejection> pendingRestartRejection(FailoverConditions failoverConditions) {
+        return failoverConditions.record().maintenanceTasks().restarts().entrySet().stream()
+                .filter(entry -> entry.getValue().pending())
+                .findFirst()
+                .flatMap(entry -> rejection(
+                        Rejection.Code.OPERATION_IN_PROGRESS,
+                        entry.getKey() + " is being restarted for "
+                                + entry.getValue().by()));
+    }
+
+    /** Rejects taking a synchronous standby out of service if too few would remain to acknowledge commits. */
+    static Optional<Rejection> quorumLossRejection(FailoverConditions failoverConditions, NodeId node, String until) {
+        SyncQuorum desired = failoverConditions.primaryState().desired();
+        if (!desired.standbys().contains(node) || !failoverConditions.isFollowingPrimary(node)) {
+            return Optional.empty();
+        }
+        List<NodeId> remaining = desired.standbys().stream()
+                .filter(other -> !other.equals(node) && failoverConditions.isFollowingPrimary(other))
+                .sorted()
+                .toList();
+        return remaining.size() >= desired.required()
+                ? Optional.empty()
+                : rejection(
+                        Rejection.Code.TOO_FEW_STANDBYS,
+                        "commits require " + desired.required() + " of " + desired.standbys() + ", but without " + node
+                                + " only " + remaining + " would follow the primary; commits would block until "
+                                + until);
+    }
+
+    /** Records a reinitialization or restart request and consumes it. */
+    static FailoverConditions applyRequest(FailoverConditions failoverConditions, List<FailoverEvent> events) {
+        OperatorRequest request = failoverConditions.snapshot().request().orElse(null);
+        PrimaryRecord record = failoverConditions.record();
+        MaintenanceTasks tasks = record.maintenanceTasks();
+        if (request instanceof Reinitialize clone) {
+            Set<NodeId> pendingReinit = new HashSet<>(record.pendingReinit());
+            pendingReinit.add(clone.node());
+            FencingToken since = new FencingToken(
+                    record.fencingToken().epoch(), record.fencingToken().step() + 1);
+            events.add(event(
+                    failoverConditions,
+                    EventType.NODE_CLONE_REQUESTED,
+                    clone.operator() + " requested reinitialization of " + clone.node()
+                            + reasonSuffix(clone.reason())));
+            return failoverConditions
+                    .with(record.withPendingReinit(pendingReinit)
+                            .with(tasks.withClone(
+                                    clone.node(), new MaintenanceTasks.Clone(since, clone.operator(), clone.reason()))))
+                    .withoutRequest();
+        }
+        if (request instanceof Restart restart) {
+            events.add(event(
+                    failoverConditions,
+                    EventType.NODE_RESTART_REQUESTED,
+                    restart.operator() + " requested a restart of " + restart.node() + reasonSuffix(restart.reason())));
+            return failoverConditions
+                    .with(record.with(tasks.withRestart(
+                            restart.node(),
+                            MaintenanceTasks.Restart.requested(
+                                    restart.id(),
+                                    restart.operator(),
+                                    failoverConditions.snapshot().now().plus(restart.timeout())))))
+                    .withoutRequest();
+        }
+        return failoverConditions;
+    }
+
+    /** Returns whether any server is being restarted. */
+    static boolean isRestarting(PrimaryRecord record) {
+        return record.maintenanceTasks().restarts().values().stream().anyMatch(MaintenanceTasks.Restart::pending);
+    }
+
+    /** Ends the restarts that have finished or timed out, or whose node was removed. */
+    static PrimaryRecord completeRestarts(
+            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+        MaintenanceTasks tasks = record.maintenanceTasks();
+        for (Map.Entry<NodeId, MaintenanceTasks.Restart> entry :
+                record.maintenanceTasks().restarts().entrySet()) {
+            NodeId node = entry.getKey();
+            MaintenanceTasks.Restart restart = entry.getValue();
+            if (!restart.pending()) {
+                continue;
+            }
+            if (isRestarted(failoverConditions, node, restart)) {
+                tasks = tasks.withRestart(node, restart.ended(MaintenanceTasks.Restart.State.DONE, ""));
+                events.add(event(failoverConditions, EventType.NODE_RESTARTED, "Restarted " + node));
+            } else if (!failoverConditions.snapshot().now().isBefore(restart.until())) {
+                tasks = tasks.withRestart(
+                        node, restart.ended(MaintenanceTasks.Restart.State.ABORTED, "the timeout expired"));
+                events.add(restartAbortedEvent(failoverConditions, node, "the timeout expired"));
+            } else if (failoverConditions.member(node).isEmpty()) {
+                tasks = tasks.withRestart(
+                        node, restart.ended(MaintenanceTasks.Restart.State.ABORTED, "the node was removed"));
+                events.add(restartAbortedEvent(failoverConditions, node, "the node was removed"));
+            }
+        }
+        return record.with(tasks);
+    }
+
+    /** Aborts pending restarts, because no server is restarted while roles change. */
+    static PrimaryRecord abortRestarts(
+            FailoverConditions failoverConditions, PrimaryRecord record, List<FailoverEvent> events) {
+        MaintenanceTasks tasks = record.maintenanceTasks();
+        for (Map.Entry<NodeId, MaintenanceTasks.Restart> entry :
+                record.maintenanceTasks().restarts().entrySet()) {
+            if (entry.getValue().pending()) {
+                String reason = "a failover or switchover started in epoch "
+                        + record.fencingToken().epoch();
+                tasks = tasks.withRestart(
+                        entry.getKey(), entry.getValue().ended(MaintenanceTasks.Restart.State.ABORTED, reason));
+                events.add(restartAbortedEvent(failoverConditions, entry.getKey(), reason));
+            }
+        }
+        return record.with(tasks);
+    }
+
+    /** Returns whether the server has restarted and resumed its role as primary or standby. */
+    private static boolean isRestarted(
+            FailoverConditions failoverConditions, NodeId node, MaintenanceTasks.Restart restart) {
+        boolean serving = node.equals(failoverConditions.primary())
+                ? failoverConditions.isPrimaryRunningInEpoch()
+                : failoverConditions.isFollowingPrimary(node);
+        return serving
+                && failoverConditions
+                        .freshReport(node)
+                        .flatMap(report -> report.maintenance().lastRestartId())
+                        .filter(restart.id()::equals)
+                        .isPresent();
+    }
+
+    static Optional<FencingToken> minimumCloneToken(PrimaryRecord record, NodeId node) {
+        return Optional.ofNullable(record.maintenanceTasks().clones().get(node)).map(MaintenanceTasks.Clone::since);
+    }
+
+    /** Returns whether a clone made by the command with this token satisfies the pending request. */
+    static boolean isCloneRecentEnough(PrimaryRecord record, NodeId node, FencingToken by) {
+        return by.epoch() == record.fencingToken().epoch()
+                && minimumCloneToken(record, node)
+                        .filter(since -> by.compareTo(since) < 0)
+                        .isEmpty();
+    }
+
+    /**
+     * A standby that an operator asked to reinitialize must leave the quorum first. Its reports do not count while it
+     * is pending, so no failover could start with it in the guaranteed quorum. A standby that is not following is
+     * reinitialized immediately.
+     */
+    static boolean canReinitializeNow(FailoverConditions failoverConditions, NodeId node) {
+        boolean inQuorum = failoverConditions
+                        .primaryState()
+                        .guaranteed()
+                        .standbys()
+                        .contains(node)
+                || failoverConditions.primaryState().desired().standbys().contains(node);
+        return !failoverConditions.record().maintenanceTasks().clones().containsKey(node)
+                || !inQuorum
+                || !failoverConditions.isFollowingPrimary(node);
+    }
+
+    /** Removes finished clones, and those of removed nodes, which will never report completion. */
+    static PrimaryRecord withoutFinishedClones(FailoverConditions failoverConditions, PrimaryRecord record) {
+        MaintenanceTasks tasks = record.maintenanceTasks();
+        for (NodeId node : record.maintenanceTasks().clones().keySet()) {
+            if (!record.pendingReinit().contains(node)
+                    || failoverConditions.member(node).isEmpty()) {
+                tasks = tasks.withoutClone(node);
+            }
+        }
+        return record.with(tasks);
+    }
+
+    private static FailoverEvent restartAbortedEvent(
+            FailoverConditions failoverConditions, NodeId node, String reason) {
+        return event(
+                failoverConditions, EventType.NODE_RESTART_ABORTED, "Aborted the restart of " + node + ": " + reason);
+    }
+
+    private static FailoverEvent event(FailoverConditions failoverConditions, EventType type, String text) {
+        return new FailoverEvent(type, text, FailoverDecider.evidence(failoverConditions.snapshot()));
+    }
+
+    private static String reasonSuffix(String reason) {
+        return reason.isBlank() ? "" : ": " + reason;
+    }
+
+    private static Optional<Rejection> rejection(Rejection.Code code, String reason) {
+        return Optional.of(new Rejection(code, reason));
+    }
+}

@@ -1,0 +1,87 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.failover.promotion.AgentReport.Postgres;
+import dev.holdfast.model.health.HealthStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Tracks how long the primary has been down. The observers' verdict is not sufficient, because a server in crash
+ * recovery keeps responding to them.
+ */
+record PrimaryDowntime(FailoverConditions failoverConditions) {
+
+    /** Multiplies the start timeout for an unconfirmed primary, which may hold writes that would be lost with it. */
+    private static final int UNCONFIRMED_TIMEOUT_FACTOR = 3;
+
+    /**
+     * Returns the time to store as the start of the downtime: since when the agent has reported the server as exited,
+     * starting or a standby without a command to that effect. The server counts as running while any standby streams
+     * from it. Without a fresh report, the stored value is kept.
+     */
+    Optional<Instant> downSince() {
+        if (failoverConditions.usesFenceHook() || failoverConditions.isPrimaryBeingRestarted()) {
+            return Optional.empty();
+        }
+        Optional<Instant> stored = failoverConditions.primaryState().downSince();
+        Optional<AgentReport> report = failoverConditions.freshReport(failoverConditions.primary());
+        if (report.isEmpty() || report.get().postgres() == Postgres.FENCED) {
+            return stored;
+        }
+        boolean demoted =
+                failoverConditions.primaryState().confirmed() && report.get().role() == AgentReport.Role.STANDBY;
+        boolean running = !demoted
+                && (report.get().postgres() == Postgres.RUNNING
+                        || report.get().postgres() == Postgres.UP
+                        || failoverConditions.otherNodes().stream()
+                                .flatMap(node -> failoverConditions.freshReport(node).stream())
+                                .flatMap(other -> other.upstream().stream())
+                                .anyMatch(failoverConditions.primary()::equals));
+        return running ? Optional.empty() : stored.or(() -> Optional.of(now()));
+    }
+
+    boolean exceedsStartTimeout() {
+        Duration start = failoverConditions.policy().timing().start();
+        Duration limit =
+                failoverConditions.primaryState().confirmed() ? start : start.multipliedBy(UNCONFIRMED_TIMEOUT_FACTOR);
+        return failoverConditions.freshReport(failoverConditions.primary()).isPresent()
+                && downSince()
+                        .filter(since -> !now().isBefore(since.plus(limit)))
+                        .isPresent();
+    }
+
+    /**
+     * Returns the last time at which the primary was known to accept writes, according to its agent or the health
+     * checks.
+     */
+    Instant outageStart() {
+        Optional<Duration> stalled = failoverConditions.writesStalledFor(failoverConditions.primary());
+        Optional<AgentReport> report = failoverConditions.latestReport(failoverConditions.primary());
+        Instant reportedAt = now().minus(report.map(AgentReport::age).orElse(Duration.ZERO));
+        if (stalled.isPresent()) {
+            return reportedAt.minus(stalled.get());
+        }
+        Optional<Instant> stopped = downSince();
+        if (stopped.isPresent() || failoverConditions.snapshot().verdict() != HealthStatus.UNHEALTHY) {
+            return stopped.orElse(now());
+        }
+        if (failoverConditions.isBlockedByServingPrimary()) {
+            return reportedAt;
+        }
+        Instant lastGoodCheck = failoverConditions
+                .snapshot()
+                .failingSince()
+                .filter(now()::isAfter)
+                .orElse(now());
+        // Agents are polled more often than nodes are checked, so an unreachable agent's last report may be later.
+        boolean wasServing = report.filter(
+                        last -> last.isPrimary() && last.freshness().overdue())
+                .isPresent();
+        return wasServing && reportedAt.isAfter(lastGoodCheck) ? reportedAt : lastGoodCheck;
+    }
+
+    private Instant now() {
+        return failoverConditions.snapshot().now();
+    }
+}

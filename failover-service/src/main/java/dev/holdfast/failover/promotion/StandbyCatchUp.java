@@ -1,0 +1,136 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.ActiveFailover.CatchingUp;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Lets a standby stream missing WAL from another standby when no eligible node has every acknowledged write. This
+ * happens if the most advanced standby is ineligible or an operator chose another target. Both have already detached
+ * from the old primary and do not follow it again in this epoch, so the fencing proof stays valid during the catch-up.
+ */
+record StandbyCatchUp(FailoverConditions failoverConditions) {
+
+    /** Returns the record with the updated catch-up state. */
+    PrimaryRecord advance(List<FailoverEvent> events) {
+        PrimaryRecord record = failoverConditions.record();
+        Optional<CatchingUp> next = next();
+        if (next.isEmpty() || next.equals(failoverConditions.catchingUp())) {
+            return record;
+        }
+        events.add(new FailoverEvent(
+                EventType.STANDBY_CATCHING_UP,
+                describe(next.get()),
+                FailoverDecider.evidence(failoverConditions.snapshot())));
+        return record.with(record.activeFailover().map(activeFailover -> activeFailover.withCatchingUp(next)));
+    }
+
+    static String describe(CatchingUp current) {
+        return current.source()
+                .map(source ->
+                        current.node() + " is streaming missing WAL from " + source + " up to LSN " + current.end())
+                .orElse(current.node() + " is detaching again and will be promoted if it has reached LSN "
+                        + current.end());
+    }
+
+    /** Returns the next command for a standby that must detach from the old primary; empty if none is needed. */
+    Optional<NodeCommand> detachOrFollowCommand(NodeId node) {
+        Optional<NodeId> source = failoverConditions
+                .catchingUp()
+                .filter(current -> current.node().equals(node))
+                .flatMap(CatchingUp::source);
+        if (source.isPresent()) {
+            boolean following = failoverConditions
+                    .freshReportInEpoch(node)
+                    .flatMap(AgentReport::upstream)
+                    .equals(source);
+            return following
+                    ? Optional.empty()
+                    : Optional.of(new NodeCommand.Follow(
+                            node, failoverConditions.record().fencingToken(), source.get()));
+        }
+        return failoverConditions
+                        .latestReport(node)
+                        .filter(failoverConditions::isDetached)
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of(new NodeCommand.Detach(
+                        node,
+                        failoverConditions.record().fencingToken(),
+                        failoverConditions.primaryState().guaranteedAfterPromoting(node)));
+    }
+
+    private Optional<CatchingUp> next() {
+        Optional<CatchingUp> current = failoverConditions.catchingUp();
+        if (failoverConditions.lacksQuorumGuarantee()) {
+            return current;
+        }
+        // If data loss is allowed, the standby is promoted at the timeout and must be detached by then.
+        boolean mustDetach = failoverConditions.isDataLossAllowed() && hasUsedFenceTimeoutFraction(2);
+        if (mustDetach || current.filter(this::hasCaughtUp).isPresent()) {
+            return current.map(CatchingUp::withoutSource);
+        }
+        return current.filter(this::canContinue).or(this::chooseCatchUp).or(() -> current);
+    }
+
+    private boolean hasCaughtUp(CatchingUp current) {
+        return failoverConditions
+                .freshReport(current.node())
+                .filter(AgentReport::isConsistentStandby)
+                .filter(report -> !report.position().flushed().isBefore(current.end()))
+                .isPresent();
+    }
+
+    private boolean canContinue(CatchingUp current) {
+        return failoverConditions.freshReport(current.node()).isPresent()
+                && current.source().flatMap(failoverConditions::freshReport).isPresent();
+    }
+
+    /**
+     * Waits until every reachable standby has detached, because one of them may already have all WAL. The wait is
+     * limited in case one cannot detach.
+     */
+    private Optional<CatchingUp> chooseCatchUp() {
+        List<NodeId> ready = failoverConditions.readyStandbys();
+        List<NodeId> detached = ready.stream().filter(this::hasDetached).toList();
+        if (detached.size() < ready.size() && !hasUsedFenceTimeoutFraction(4)) {
+            return Optional.empty();
+        }
+        CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
+        return candidateSelector.best(candidateSelector.upToDateStandbys()).flatMap(source -> {
+            WalPosition end = candidateSelector.position(source);
+            return candidateSelector
+                    .best(detached.stream()
+                            .filter(failoverConditions::isEligible)
+                            .filter(node -> canCatchUpTo(end, candidateSelector.position(node)))
+                            .toList())
+                    .map(node -> new CatchingUp(node, Optional.of(source), end.flushed()));
+        });
+    }
+
+    private boolean hasDetached(NodeId node) {
+        return failoverConditions
+                        .latestReport(node)
+                        .filter(failoverConditions::isDetached)
+                        .isPresent()
+                || failoverConditions.catchingUp().map(CatchingUp::node).equals(Optional.of(node));
+    }
+
+    /** Agents let a standby follow another standby only on the same timeline. */
+    private boolean canCatchUpTo(WalPosition end, WalPosition position) {
+        return position.timeline() == end.timeline()
+                && position.flushed().isBefore(end.flushed())
+                && failoverConditions.primaryState().isOnHistory(position);
+    }
+
+    /** Returns whether {@code 1/divisor} of the fence timeout has elapsed. */
+    private boolean hasUsedFenceTimeoutFraction(int divisor) {
+        Duration fenceTimeout = failoverConditions.policy().timing().fence();
+        return failoverConditions.hasPhaseLasted(fenceTimeout.dividedBy(divisor));
+    }
+}

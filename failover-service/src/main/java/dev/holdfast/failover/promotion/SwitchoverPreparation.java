@@ -1,0 +1,158 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Plans the commands of a switchover until its candidate is designated. Writes are blocked from the moment the primary
+ * stops, so in quorum durability as much as possible is done beforehand. The candidate gets the settings of a primary,
+ * and standbys that the primary does not need are repointed to the candidate so that they switch timelines with it.
+ */
+record SwitchoverPreparation(FailoverConditions failoverConditions) {
+
+    List<NodeCommand> commands() {
+        List<NodeId> targets = new CandidateSelector(failoverConditions).switchoverCandidates();
+        if (failoverConditions.primaryFinalPosition().isPresent()) {
+            return commandsAfterCleanShutdown(targets);
+        }
+        return canPrepareCandidate() && failoverConditions.isFenced(failoverConditions.primary())
+                ? commandsAfterUncleanShutdown()
+                : commandsBeforeShutdown(targets);
+    }
+
+    /**
+     * In async durability, returns whether the primary has stopped and no standby has or will get all of its WAL. Only
+     * resuming the primary avoids data loss, and writes are blocked until then. A replica that has just taken over
+     * first waits for a report from every standby.
+     */
+    boolean hasFailed() {
+        boolean primaryStopped = failoverConditions.isSwitchover()
+                && failoverConditions.reliesOnLease()
+                && failoverConditions.primaryState().confirmed()
+                && failoverConditions.isFenced(failoverConditions.primary());
+        if (!primaryStopped || failoverConditions.primaryFinalPosition().isEmpty()) {
+            return primaryStopped;
+        }
+        CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
+        return candidateSelector.provenCandidate().isEmpty()
+                && candidateSelector.switchoverCandidates().isEmpty()
+                && failoverConditions.otherNodes().stream()
+                        .allMatch(node -> failoverConditions.latestReport(node).isPresent());
+    }
+
+    private FencingToken fencingToken() {
+        return failoverConditions.record().fencingToken();
+    }
+
+    /** A candidate cannot be prepared in advance if a lease or a hook determines which node may be the primary. */
+    private boolean canPrepareCandidate() {
+        return !failoverConditions.lacksQuorumGuarantee() && !failoverConditions.isDeclaredAsync();
+    }
+
+    /**
+     * The primary has sent all WAL to its standbys, so the preferred candidate should have it regardless of its last
+     * report. If it does not, or half of the timeout has elapsed, all candidates are detached, and the most advanced
+     * one has every acknowledged write.
+     */
+    private List<NodeCommand> commandsAfterCleanShutdown(List<NodeId> targets) {
+        boolean isLate = failoverConditions.hasPhaseLasted(
+                failoverConditions.policy().timing().fence().dividedBy(2));
+        if (isLate || targets.stream().limit(1).anyMatch(this::lacksFinalWal)) {
+            return targets.stream().map(this::detach).toList();
+        }
+        return targets.stream()
+                .limit(1)
+                .map(node -> canPrepareCandidate() ? prepare(node) : detach(node))
+                .toList();
+    }
+
+    /**
+     * The primary was stopped before its shutdown checkpoint, so its final position is unknown. As in a failover, all
+     * standbys are detached, including ineligible ones, because together they prove which writes were acknowledged.
+     */
+    private List<NodeCommand> commandsAfterUncleanShutdown() {
+        StandbyCatchUp standbyCatchUp = new StandbyCatchUp(failoverConditions);
+        return failoverConditions.readyStandbys().stream()
+                .flatMap(node -> standbyCatchUp.detachOrFollowCommand(node).stream())
+                .toList();
+    }
+
+    /** Considers only a report from after the primary stopped. */
+    private boolean lacksFinalWal(NodeId candidate) {
+        AgentReport primaryReport =
+                failoverConditions.latestReport(failoverConditions.primary()).orElseThrow();
+        return failoverConditions
+                .latestReport(candidate)
+                .filter(failoverConditions::isPrepared)
+                .filter(report -> report.age().compareTo(primaryReport.age()) < 0)
+                .filter(report -> report.position()
+                        .flushed()
+                        .isBefore(primaryReport.position().flushed()))
+                .isPresent();
+    }
+
+    private List<NodeCommand> commandsBeforeShutdown(List<NodeId> targets) {
+        List<NodeCommand> commands = new ArrayList<>();
+        boolean mayStop = !canPrepareCandidate();
+        if (canPrepareCandidate() && !targets.isEmpty()) {
+            NodeId candidate = targets.getFirst();
+            boolean isPrepared = failoverConditions
+                    .latestReport(candidate)
+                    .filter(failoverConditions::isPrepared)
+                    .isPresent();
+            if (!isPrepared) {
+                commands.add(prepare(candidate));
+            }
+            List<NodeId> toRepoint = surplusStandbys(candidate).stream()
+                    .filter(node -> !isFollowing(node, candidate))
+                    .toList();
+            toRepoint.forEach(node -> commands.add(new NodeCommand.Follow(node, fencingToken(), candidate)));
+            mayStop = isPrepared && (toRepoint.isEmpty() || isTimeToStop());
+        }
+        if (mayStop && !failoverConditions.isFenced(failoverConditions.primary())) {
+            commands.add(
+                    new NodeCommand.Fence(failoverConditions.primary(), fencingToken(), NodeCommand.ShutdownMode.FAST));
+        }
+        return commands;
+    }
+
+    private NodeCommand prepare(NodeId node) {
+        return new NodeCommand.Prepare(
+                node, fencingToken(), failoverConditions.primaryState().guaranteedAfterPromoting(node));
+    }
+
+    private NodeCommand detach(NodeId node) {
+        return new NodeCommand.Detach(
+                node, fencingToken(), failoverConditions.primaryState().guaranteedAfterPromoting(node));
+    }
+
+    /** Standbys that have not been repointed by then are repointed after the promotion. */
+    private boolean isTimeToStop() {
+        return failoverConditions.hasPhaseLasted(
+                failoverConditions.policy().timing().fence().dividedBy(4));
+    }
+
+    /**
+     * Returns the standbys that the primary does not need for its quorum. Returns none if another node may have used
+     * the candidate's next timeline ID, because then only standbys that were observed as detached may follow.
+     */
+    private List<NodeId> surplusStandbys(NodeId candidate) {
+        PrimaryState primaryState = failoverConditions.primaryState();
+        if (primaryState.highestTimeline() > primaryState.timeline()) {
+            return List.of();
+        }
+        return failoverConditions.readyStandbys().stream()
+                .filter(node -> !node.equals(candidate))
+                .skip(Math.max(0, primaryState.desired().required() - 1))
+                .toList();
+    }
+
+    private boolean isFollowing(NodeId node, NodeId upstream) {
+        Optional<NodeId> from = failoverConditions.freshReportInEpoch(node).flatMap(AgentReport::upstream);
+        return from.filter(upstream::equals).isPresent();
+    }
+}

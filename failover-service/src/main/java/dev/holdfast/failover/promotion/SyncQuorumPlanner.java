@@ -1,0 +1,178 @@
+package dev.holdfast.failover.promotion;
+
+import dev.holdfast.failover.promotion.AgentReport.Sender;
+import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FailoverPolicy.OnStandbyLoss;
+import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.topology.NodeId;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Adapts the synchronous quorum to the available standbys. The guarantee is weakened before PostgreSQL is reconfigured.
+ * It is strengthened only after the stronger settings are in effect throughout the primary, and all writes acknowledged
+ * under the old settings have reached enough standbys of the new ones.
+ */
+record SyncQuorumPlanner(FailoverConditions failoverConditions) {
+
+    /** Returns the state after the next step toward the desired quorum; the same state if nothing has to change. */
+    PrimaryState next() {
+        PrimaryState primaryState = failoverConditions.primaryState();
+        Optional<AgentReport> primary = failoverConditions
+                .freshReportInEpoch(failoverConditions.primary())
+                .filter(AgentReport::isPrimary);
+        if (primary.isEmpty() || primary.get().sender().isEmpty() || !primaryState.confirmed()) {
+            return primaryState;
+        }
+        if (!primaryState.guaranteed().equals(primaryState.desired())
+                && failoverConditions.rules().canGuaranteeDesiredQuorum(primaryState, primary.get())) {
+            return primaryState.withSettings(
+                    primaryState.desired(), primaryState.desired(), primaryState.desiredSinceStep());
+        }
+        SyncQuorum desired = desiredQuorum(primary.get().sender().get());
+        if (desired.equals(primaryState.desired())) {
+            return primaryState;
+        }
+        SyncQuorum next = desired;
+        if (!desired.implies(primaryState.guaranteed())
+                && !primaryState.guaranteed().implies(desired)) {
+            // Neither setting implies the other, so go through a weaker one that both imply.
+            next = desired.commonGuarantee(primaryState.guaranteed());
+        }
+        if (next.equals(primaryState.desired())) {
+            return primaryState;
+        }
+        SyncQuorum guaranteed = failoverConditions.rules().guaranteeDuringChange(next, primaryState.guaranteed());
+        return primaryState.withSettings(
+                guaranteed, next, failoverConditions.record().fencingToken().step() + 1);
+    }
+
+    /** Returns why the primary cannot be configured to acknowledge commits without a standby. */
+    Optional<Rejection> degradeRejection() {
+        if (failoverConditions.record().phase() == FailoverPhase.FENCING
+                || !failoverConditions.primaryState().confirmed()) {
+            return OperatorRequestValidator.inProgressRejection(failoverConditions);
+        }
+        if (failoverConditions.freshReport(failoverConditions.primary()).isEmpty()) {
+            return Optional.of(new Rejection(
+                    Rejection.Code.AGENT_UNREACHABLE,
+                    "the agent of the primary " + failoverConditions.primary() + " is unreachable"));
+        }
+        // Degrading gives up the proof that a lossless failover and the rollback check need.
+        return sender().isPresent()
+                        && failoverConditions
+                                .writesStalledFor(failoverConditions.primary())
+                                .isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Rejection(
+                                Rejection.Code.PRIMARY_UNHEALTHY,
+                                failoverConditions.primary()
+                                        + " is not running as the primary with its synchronous settings in effect, or cannot write"));
+    }
+
+    /** Returns whether commits wait because too few synchronous standbys are connected to the primary. */
+    boolean lacksStandbys() {
+        SyncQuorum desired = failoverConditions.primaryState().desired();
+        return sender().filter(sender -> desired.standbys().stream()
+                                .filter(sender.flushed()::containsKey)
+                                .count()
+                        < desired.required())
+                .isPresent();
+    }
+
+    private Optional<Sender> sender() {
+        return failoverConditions
+                .freshReportInEpoch(failoverConditions.primary())
+                .filter(AgentReport::isPrimary)
+                .flatMap(AgentReport::sender);
+    }
+
+    /**
+     * Returns the settings of a degraded primary. They are stored before PostgreSQL is reconfigured, which stops
+     * automatic failover.
+     */
+    PrimaryState degraded() {
+        return failoverConditions
+                .primaryState()
+                .withSettings(
+                        SyncQuorum.NONE,
+                        SyncQuorum.NONE,
+                        failoverConditions.record().fencingToken().step() + 1);
+    }
+
+    /** After a promotion, running standbys get time to connect. */
+    private boolean degradesAutomatically() {
+        return failoverConditions.policy().onStandbyLoss() == OnStandbyLoss.DEGRADE
+                && (failoverConditions.hasPhaseLasted(
+                                failoverConditions.policy().timing().promote())
+                        || (!failoverConditions.isSwitchover()
+                                && failoverConditions.otherNodes().stream().allMatch(this::isOutOfQuorum)));
+    }
+
+    private boolean isOutOfQuorum(NodeId node) {
+        return failoverConditions.isDelayed(node)
+                || failoverConditions
+                        .freshReport(node)
+                        .filter(report -> !report.isDown())
+                        .isEmpty();
+    }
+
+    /** Without a connected standby the settings stay and commits wait, unless the policy is to degrade. */
+    private SyncQuorum desiredQuorum(Sender sender) {
+        boolean hasNoSyncStandbys = failoverConditions.primaryState().desired().guaranteesNothing();
+        boolean leased = failoverConditions
+                .primaryState()
+                .lease()
+                .filter(PrimaryState.Lease::acquired)
+                .isPresent();
+        if (failoverConditions.usesFenceHook()
+                || (failoverConditions.isDeclaredAsync() && (leased || hasNoSyncStandbys))) {
+            return SyncQuorum.NONE;
+        }
+        Set<NodeId> healthy = new HashSet<>();
+        for (NodeId node : failoverConditions.otherNodes()) {
+            boolean isMember =
+                    failoverConditions.primaryState().desired().standbys().contains(node);
+            Lsn flushed = sender.flushed().get(node);
+            boolean caughtUp = isMember || (flushed != null && !flushed.isBefore(sender.since()));
+            if (flushed != null
+                    && caughtUp
+                    && !failoverConditions.isDelayed(node)
+                    && !failoverConditions.record().pendingReinit().contains(node)) {
+                healthy.add(node);
+            }
+        }
+        if (healthy.isEmpty()) {
+            return degradesAutomatically()
+                    ? SyncQuorum.NONE
+                    : failoverConditions.primaryState().desired();
+        }
+        int required = Math.min(failoverConditions.policy().synchronousStandbys(), healthy.size());
+        if (required == failoverConditions.policy().synchronousStandbys()) {
+            returningFormerPrimary().ifPresent(healthy::add);
+        }
+        return new SyncQuorum(required, healthy);
+    }
+
+    /**
+     * Keeps the former primary of a switchover in the quorum, because it returns too soon to justify changing the
+     * settings.
+     */
+    private Optional<NodeId> returningFormerPrimary() {
+        return failoverConditions
+                .record()
+                .activeFailover()
+                .filter(failover -> failover.kind() == ActiveFailover.Kind.SWITCHOVER)
+                .map(ActiveFailover::formerPrimary)
+                .filter(failoverConditions.primaryState().desired().standbys()::contains)
+                .filter(node -> failoverConditions.freshReport(node).isPresent())
+                .filter(node -> !failoverConditions.hasPhaseLasted(
+                        failoverConditions.policy().timing().promote()));
+    }
+}

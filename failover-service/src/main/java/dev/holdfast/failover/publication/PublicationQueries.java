@@ -1,0 +1,97 @@
+package dev.holdfast.failover.publication;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.failover.publication.PublicationView.State;
+import dev.holdfast.failover.publication.plan.DesiredEndpoints;
+import dev.holdfast.failover.publication.plan.PublicationDecision;
+import dev.holdfast.failover.publication.plan.PublishedState;
+import dev.holdfast.failover.publication.plan.PublishedVersion;
+import dev.holdfast.model.routing.DisabledRegions;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.platform.store.ClusterStateStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/** Queries the published endpoints of a cluster. Works on any replica. */
+public final class PublicationQueries {
+
+    private final ClusterStateStore store;
+    private final EndpointProviders providers;
+
+    public PublicationQueries(ClusterStateStore store, EndpointProviders providers) {
+        this.store = store;
+        this.providers = providers;
+    }
+
+    private record DesiredState(ClusterState.ClusterSnapshot clusterSnapshot, Optional<DesiredEndpoints> endpoints) {}
+
+    /**
+     * Queries every provider without changing anything.
+     *
+     * @throws ProblemException if the cluster does not exist
+     */
+    public PublicationView status(ClusterId cluster) {
+        DesiredState desiredState = store.read(view -> {
+            ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster)
+                    .orElseThrow(() -> new ProblemException(
+                            ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
+            Optional<DesiredEndpoints> endpoints =
+                    clusterSnapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE
+                            ? DesiredEndpoints.of(clusterSnapshot, view.revision())
+                            : DesiredEndpoints.ofNodes(
+                                    clusterSnapshot,
+                                    view.revision(),
+                                    DisabledRegions.of(view.routingControls()).shares(),
+                                    view.now());
+            return new DesiredState(clusterSnapshot, endpoints);
+        });
+        Optional<DesiredEndpoints> endpoints = desiredState.endpoints();
+        return new PublicationView(
+                endpoints.map(desired -> desired.version().epoch()),
+                endpoints.flatMap(DesiredEndpoints::primary),
+                endpoints.map(DesiredEndpoints::others).orElse(List.of()),
+                providers.of(desiredState.clusterSnapshot()).stream()
+                        .map(provider -> status(provider, endpoints))
+                        .toList());
+    }
+
+    private static PublicationView.Provider status(EndpointProvider provider, Optional<DesiredEndpoints> endpoints) {
+        Optional<SortedMap<String, SortedSet<String>>> desired = endpoints.map(provider::content);
+        try {
+            PublishedState published = provider.read();
+            State state =
+                    state(PublicationDecision.forDesired(endpoints, desired.orElseGet(published::content), published));
+            return new PublicationView.Provider(
+                    provider.name(),
+                    state,
+                    published.version().map(PublishedVersion::epoch),
+                    published.content(),
+                    desired,
+                    Optional.empty());
+        } catch (PublicationException e) {
+            return new PublicationView.Provider(
+                    provider.name(),
+                    State.UNREACHABLE,
+                    Optional.empty(),
+                    new TreeMap<>(),
+                    desired,
+                    Optional.ofNullable(e.getMessage()));
+        }
+    }
+
+    private static State state(PublicationDecision decision) {
+        return switch (decision) {
+            case PublicationDecision.InEffect ignored -> State.IN_EFFECT;
+            case PublicationDecision.Retain ignored -> State.RETAINED;
+            case PublicationDecision.Replace ignored -> State.BEHIND;
+            case PublicationDecision.Withdraw ignored -> State.BEHIND;
+            case PublicationDecision.Outdated ignored -> State.NEWER_THAN_STORE;
+        };
+    }
+}

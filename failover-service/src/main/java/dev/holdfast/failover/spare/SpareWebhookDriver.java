@@ -1,0 +1,130 @@
+package dev.holdfast.failover.spare;
+
+import dev.holdfast.failover.hook.HookDispatcher;
+import dev.holdfast.failover.hook.HookResult;
+import dev.holdfast.failover.promotion.NodeCommand;
+import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.failover.spare.SpareSnapshot.PendingRequest;
+import dev.holdfast.failover.webhook.WebhookClient;
+import dev.holdfast.failover.webhook.WebhookClient.Response;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.RenewingLease;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sends the pending webhook requests and calls the pending hooks of one cluster while this replica holds the lease. A
+ * replica that takes over repeats them with the same idempotency keys. Not thread-safe.
+ */
+final class SpareWebhookDriver implements AutoCloseable {
+
+    private final ClusterId cluster;
+    private final ClusterStateStore store;
+    private final RenewingLease lease;
+    private final WebhookClient client;
+    private final HookDispatcher dispatcher;
+    private final FailoverMetrics metrics;
+
+    /** The clients for the managed service and for failover hooks. */
+    record Clients(WebhookClient service, HookDispatcher dispatcher) {}
+
+    SpareWebhookDriver(
+            ClusterId cluster, ClusterStateStore store, RenewingLease lease, Clients clients, FailoverMetrics metrics) {
+        this.cluster = cluster;
+        this.store = store;
+        this.lease = lease;
+        this.client = clients.service();
+        this.dispatcher = clients.dispatcher();
+        this.metrics = metrics;
+    }
+
+    /** Starts the pending work without waiting for it. Propagates store exceptions. */
+    void tick(ClusterState.ClusterSnapshot clusterSnapshot, SpareSnapshot snapshot) {
+        if (lease.current().isEmpty()) {
+            return;
+        }
+        client.updateNodes(clusterSnapshot.nodes());
+        Optional<WebhookSettings> settings = snapshot.service().webhook();
+        settings.ifPresent(webhook -> snapshot.pendingRequests()
+                .forEach(request -> clusterSnapshot.nodes().stream()
+                        .filter(node -> node.id().equals(request.node()))
+                        .forEach(node -> send(request, node, snapshot, webhook))));
+        FailoverPolicy policy = settings.map(WebhookSettings::failover).orElse(FailoverPolicy.DEFAULT);
+        dispatcher.dispatch(snapshot.stored().pendingWork().hooks(), policy).forEach(this::recordHookResult);
+    }
+
+    private void send(PendingRequest request, Node node, SpareSnapshot snapshot, WebhookSettings webhook) {
+        FencingToken token =
+                new FencingToken(request.epoch(), snapshot.stored().version().value());
+        client.send(
+                new WebhookClient.Request(node, request.action(), token, details(request, node, snapshot)),
+                webhook,
+                (done, detail) -> {});
+    }
+
+    private static Map<String, String> details(PendingRequest request, Node node, SpareSnapshot snapshot) {
+        return switch (request.action()) {
+            case FENCE -> Map.of("mode", NodeCommand.ShutdownMode.IMMEDIATE.name());
+            case PROMOTE ->
+                snapshot.stored().pendingWork().takeovers().stream()
+                        .filter(takeover -> takeover.epoch() == request.epoch())
+                        .flatMap(takeover -> takeover.replacedNode().stream())
+                        .findFirst()
+                        .map(replacedNode -> Map.of("replaces", replacedNode.value()))
+                        .orElse(Map.of());
+            case VERIFY -> Map.of();
+            case REJOIN -> {
+                boolean inactive = node.failover().spare() && !snapshot.stored().isActive(node.id());
+                yield Map.of("role", (inactive ? NodeRole.SPARE : NodeRole.ACTIVE).name());
+            }
+        };
+    }
+
+    /** Stores the result of a hook run, unless it is already stored. */
+    private void recordHookResult(HookResult result) {
+        boolean isFirst = store.change(change -> change.spares(cluster)
+                .filter(current -> current.pendingWork().hooks().stream()
+                        .map(HookRun::key)
+                        .anyMatch(result.run().key()::equals))
+                .map(current -> {
+                    change.record(JournalEntry.of(result.eventType(), SpareReconciler.SERVICE_ACTOR, result.message())
+                            .about(cluster)
+                            .with(new HashMap<>(result.evidence())));
+                    return change.put(
+                            current.withPendingWork(current.pendingWork().without(result.run())));
+                })
+                .isPresent());
+        if (isFirst) {
+            metrics.recordHookCall(cluster, result.run(), result.succeeded());
+        }
+    }
+
+    /** Returns the service's responses to the requests that are pending in {@code snapshot}. */
+    Map<PendingRequest, Response> responses(SpareSnapshot snapshot) {
+        Map<PendingRequest, Response> responses = new HashMap<>();
+        snapshot.pendingRequests()
+                .forEach(request -> client.lastResponse(request.node(), request.action(), request.epoch())
+                        .ifPresent(response -> responses.put(request, response)));
+        return responses;
+    }
+
+    /**
+     * Lets in-flight calls finish and releases the lease, so that another replica can take over immediately. Propagates
+     * store exceptions.
+     */
+    @Override
+    public void close() {
+        dispatcher.close();
+        lease.release();
+    }
+}

@@ -1,0 +1,178 @@
+package dev.holdfast.failover.webhook;
+
+import dev.holdfast.failover.promotion.AgentReport;
+import dev.holdfast.failover.promotion.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Derives agent reports for the nodes of a webhook-managed service from the webhook responses in the current epoch, the
+ * observers' verdicts and the primary record. Responses from older epochs are ignored. Unknown state is assumed only
+ * where the record implies it. Has no side effects.
+ */
+public final class SyntheticAgentReports {
+
+    private static final AgentReport.Clock NO_CLOCK = new AgentReport.Clock("", Duration.ZERO);
+
+    private static final AgentReport.Sender NO_STANDBYS = new AgentReport.Sender(SyncQuorum.NONE, Lsn.ZERO, Map.of());
+
+    private final ClusterState.ClusterSnapshot clusterSnapshot;
+    private final PrimaryRecord record;
+    private final Map<NodeId, LastWebhookCall> calls;
+
+    private SyntheticAgentReports(
+            ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record, Map<NodeId, LastWebhookCall> calls) {
+        this.clusterSnapshot = clusterSnapshot;
+        this.record = record;
+        this.calls = calls;
+    }
+
+    /**
+     * Returns the reports.
+     *
+     * @param calls the latest finished call for each node that has one
+     */
+    public static Map<NodeId, AgentReport> of(
+            ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record, Map<NodeId, LastWebhookCall> calls) {
+        SyntheticAgentReports builder = new SyntheticAgentReports(clusterSnapshot, record, calls);
+        Map<NodeId, AgentReport> reports = new HashMap<>();
+        clusterSnapshot.nodes().stream()
+                .map(Node::id)
+                .forEach(node -> builder.report(node).ifPresent(report -> reports.put(node, report)));
+        return reports;
+    }
+
+    /**
+     * Returns the reports for a caller that makes no webhook calls. Unless a role change is in progress, the standbys
+     * count as rejoined.
+     */
+    public static Map<NodeId, AgentReport> fromRecord(
+            ClusterState.ClusterSnapshot clusterSnapshot, PrimaryRecord record) {
+        Map<NodeId, LastWebhookCall> calls = new HashMap<>();
+        if (isIdle(record)) {
+            LastWebhookCall rejoined =
+                    new LastWebhookCall(WebhookAction.REJOIN, record.fencingToken(), true, Duration.ZERO);
+            clusterSnapshot.nodes().forEach(node -> calls.put(node.id(), rejoined));
+        }
+        return of(clusterSnapshot, record, calls);
+    }
+
+    private static boolean isIdle(PrimaryRecord record) {
+        return switch (record.phase()) {
+            case STEADY, SUSPECTED, BLOCKED -> true;
+            case FENCING, PROMOTING, REPOINTING, VERIFYING, RECOVERING -> false;
+        };
+    }
+
+    private Optional<AgentReport> report(NodeId node) {
+        long epoch = record.fencingToken().epoch();
+        Optional<LastWebhookCall> call = Optional.ofNullable(calls.get(node));
+        if (call.filter(last -> last.isCompleted(WebhookAction.FENCE, epoch)).isPresent()) {
+            return Optional.of(
+                    report(node, Postgres.FENCED, Role.PRIMARY, call.get().fencingToken(), Optional.empty()));
+        }
+        return node.equals(record.primaryState().primary())
+                ? Optional.of(primaryReport(node, call))
+                : standbyReport(node, call);
+    }
+
+    private AgentReport primaryReport(NodeId node, Optional<LastWebhookCall> call) {
+        long epoch = record.fencingToken().epoch();
+        Optional<LastWebhookCall> promotion = call.filter(last -> last.matches(WebhookAction.PROMOTE, epoch));
+        if (promotion.map(LastWebhookCall::done).orElseGet(this::isKnownActiveInEpoch)) {
+            FencingToken acceptedToken =
+                    promotion.map(LastWebhookCall::fencingToken).orElseGet(record::fencingToken);
+            return report(node, Postgres.RUNNING, Role.PRIMARY, acceptedToken, Optional.empty());
+        }
+        FencingToken older = new FencingToken(epoch - 1, record.fencingToken().step());
+        // An unconfirmed primary may already be active, so it is reported as neither a standby nor a running primary.
+        Postgres state = record.primaryState().confirmed() ? Postgres.RUNNING : Postgres.STOPPED;
+        return report(node, state, Role.PRIMARY, older, Optional.empty());
+    }
+
+    /**
+     * Returns whether the primary is known to be active in this epoch. If an aborted failover may have fenced it, it is
+     * told to resume; any other primary is told once it is healthy again. A primary that is down and was never fenced
+     * is left unchanged.
+     */
+    private boolean isKnownActiveInEpoch() {
+        return record.primaryState().confirmed()
+                && switch (record.phase()) {
+                    case STEADY, VERIFYING, RECOVERING -> true;
+                    case SUSPECTED, BLOCKED ->
+                        record.activeFailover().isEmpty()
+                                && !isHealthy(record.primaryState().primary());
+                    case FENCING, PROMOTING, REPOINTING -> false;
+                };
+    }
+
+    /** A healthy standby is promotable. An unhealthy one has no report, except when a rejoin request is due. */
+    private Optional<AgentReport> standbyReport(NodeId node, Optional<LastWebhookCall> call) {
+        boolean mustRejoin = clusterSnapshot
+                .cluster()
+                .settings()
+                .webhook()
+                .flatMap(WebhookAction.REJOIN::url)
+                .isPresent();
+        boolean rejoined = call.filter(last -> last.isCompleted(
+                        WebhookAction.REJOIN, record.fencingToken().epoch()))
+                .isPresent();
+        if (isHealthy(node)) {
+            Optional<NodeId> upstream =
+                    !mustRejoin || rejoined ? Optional.of(record.primaryState().primary()) : Optional.empty();
+            return Optional.of(report(node, Postgres.RUNNING, Role.STANDBY, record.fencingToken(), upstream));
+        }
+        boolean isUnreachable = !mustRejoin
+                || rejoined
+                || call.filter(LastWebhookCall::isBackingOff).isPresent();
+        return isUnreachable
+                ? Optional.empty()
+                : Optional.of(report(node, Postgres.STOPPED, Role.STANDBY, record.fencingToken(), Optional.empty()));
+    }
+
+    private boolean isHealthy(NodeId node) {
+        return clusterSnapshot
+                .healthOf(node)
+                .map(NodeHealth::status)
+                .filter(HealthStatus.HEALTHY::equals)
+                .isPresent();
+    }
+
+    /** A promoted node gets a higher timeline than any earlier primary, so that timelines are never confused. */
+    private AgentReport report(
+            NodeId node, Postgres state, Role role, FencingToken acceptedToken, Optional<NodeId> upstream) {
+        boolean isNew = role == Role.PRIMARY && !record.primaryState().confirmed();
+        int timeline = isNew
+                ? record.primaryState().highestTimeline() + 1
+                : record.primaryState().timeline();
+        return new AgentReport(
+                node,
+                acceptedToken,
+                state,
+                role,
+                state == Postgres.RUNNING && role == Role.STANDBY ? Promotable.DETACHED : Promotable.NO,
+                new AgentReport.WalEnd(
+                        state == Postgres.FENCED, new WalPosition(timeline, Lsn.ZERO), Lsn.ZERO, Optional.empty()),
+                upstream,
+                state == Postgres.RUNNING && role == Role.PRIMARY ? Optional.of(NO_STANDBYS) : Optional.empty(),
+                NO_CLOCK,
+                DataLossExposure.NONE,
+                AgentReport.MaintenanceState.NONE,
+                new AgentReport.Freshness(Duration.ZERO, false));
+    }
+}

@@ -1,0 +1,165 @@
+package dev.holdfast.failover.primary;
+
+import static org.hamcrest.Matchers.containsString;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.MediaType;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.bean.override.convention.TestBean;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.ResultActions;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+
+/**
+ * Base class for tests of the primary API, with security enabled, an in-memory store and fake agents. Requests are
+ * carried out only when the test runs the reconciler, so every intermediate state can be inspected.
+ */
+@SpringBootTest(
+        properties = "spring.autoconfigure.exclude="
+                + "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration,"
+                + "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration,"
+                + "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
+@AutoConfigureMockMvc
+@Import(FailoverApiTestBase.InMemoryStoreConfiguration.class)
+abstract class FailoverApiTestBase {
+
+    static final FakeClusters CLUSTERS = new FakeClusters();
+    static final AtomicInteger CLUSTER_COUNTER = new AtomicInteger();
+
+    @TestConfiguration(proxyBeanMethods = false)
+    static class InMemoryStoreConfiguration {
+
+        @Bean
+        InMemoryClusterStateStore store() {
+            return CLUSTERS.store;
+        }
+    }
+
+    @TestBean
+    @SuppressWarnings("unused") // Spring reads the field and calls the method of the same name.
+    private @Nullable AgentClientFactory agentClientFactory;
+
+    static AgentClientFactory agentClientFactory() {
+        return CLUSTERS.agentClients;
+    }
+
+    @MockitoBean
+    private PrimaryControlLoop loop;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    private ClusterStateReplica replica;
+
+    private ClusterOwnershipReconciler reconciler;
+    ClusterId db;
+
+    @DynamicPropertySource
+    static void tokens(DynamicPropertyRegistry registry) {
+        List<String> scopes = List.of("read", "operate", "admin");
+        for (int i = 0; i < scopes.size(); i++) {
+            String scope = scopes.get(i);
+            String prefix = "holdfast.access.tokens[" + i + "].";
+            registry.add(prefix + "name", () -> "a-" + scope);
+            registry.add(prefix + "sha256", () -> TokenDirectory.sha256(scope + "-token"));
+            registry.add(prefix + "scopes", () -> scope);
+        }
+    }
+
+    @BeforeEach
+    void declareCluster() {
+        db = CLUSTERS.declare("db" + CLUSTER_COUNTER.incrementAndGet());
+        reconciler = new ClusterOwnershipReconciler(
+                new ClusterOwnershipReconciler.SharedState(CLUSTERS.store, CLUSTERS.store, replica),
+                new ClusterOwnershipReconciler.Clients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
+                new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
+                new ClusterOwnershipReconciler.ReplicaContext(
+                        "test", System::nanoTime, new FailoverMetrics(new SimpleMeterRegistry(), CLUSTERS.store)),
+                () -> {});
+    }
+
+    @AfterEach
+    void deleteCluster() {
+        reconciler.releaseAll();
+        CLUSTERS.delete(db);
+    }
+
+    void assertRejected(String command, String body, String rejectionCode, String detail) throws Exception {
+        postAs("operate", command, body)
+                .andExpect(status().isConflict())
+                .andExpect(content().contentType(MediaType.APPLICATION_PROBLEM_JSON))
+                .andExpect(jsonPath("$.code").value("failover-rejected"))
+                .andExpect(jsonPath("$.rejection").value(rejectionCode))
+                .andExpect(jsonPath("$.detail", containsString(detail)));
+    }
+
+    void awaitSteady() {
+        reconcileUntil(() -> CLUSTERS.isFullyRecovered(db));
+    }
+
+    void reconcileUntil(BooleanSupplier condition) {
+        CLUSTERS.await(db, () -> {
+            reconciler.reconcile();
+            return condition.getAsBoolean();
+        });
+    }
+
+    ResultActions postAs(String scope, String command, String body) throws Exception {
+        return mvc.perform(withBody(body, withScope(scope, post(path(command)))));
+    }
+
+    ResultActions postWithIdempotencyKey(String key, String command, String body) throws Exception {
+        return mvc.perform(
+                withBody(body, withScope("operate", post(path(command)))).header("Idempotency-Key", key + "-" + db));
+    }
+
+    static MockHttpServletRequestBuilder withBody(String body, MockHttpServletRequestBuilder request) {
+        return body.isEmpty()
+                ? request
+                : request.contentType(MediaType.APPLICATION_JSON).content(body);
+    }
+
+    String path(String suffix) {
+        return "/api/v1/clusters/" + db + suffix;
+    }
+
+    String etag() {
+        return "\"" + CLUSTERS.primary(db).version() + "\"";
+    }
+
+    static Revision revision() {
+        return CLUSTERS.store.read(StateView::revision);
+    }
+
+    static MockHttpServletRequestBuilder withScope(String scope, MockHttpServletRequestBuilder request) {
+        return request.header("Authorization", "Bearer " + scope + "-token");
+    }
+}

@@ -1,0 +1,316 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.agent.CheckRequest;
+import dev.holdfast.api.agent.CheckResponse;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.agent.PostgresRole;
+import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.api.agent.ReloadRequest;
+import dev.holdfast.api.agent.ReloadResponse;
+import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.NodeParameters;
+import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.ServerParameters;
+import dev.holdfast.model.replication.SlotName;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.ResourceAccessException;
+
+/**
+ * A fake agent and database that executes commands immediately. Real replication behavior is covered by the simulation
+ * and by tests with real agents.
+ */
+final class FakeAgent implements AgentApi {
+
+    private final ClusterId cluster;
+    private final Map<NodeId, FakeAgent> peers;
+    final NodeId node;
+    final List<AgentCommand> receivedCommands = new ArrayList<>();
+    boolean unreachable;
+    PostgresState state = PostgresState.ABSENT;
+    private Optional<PostgresRole> role = Optional.empty();
+    private FencingToken accepted = new FencingToken(0, 0);
+    private Promotable promotable = Promotable.NO;
+    private boolean stoppedCleanly;
+    private int timeline;
+    private long flushLsn;
+    private long forkedAt;
+    private @Nullable NodeId upstream;
+    private SyncQuorum syncQuorum = SyncQuorum.NONE;
+    private long sequence;
+    private @Nullable FencingToken clonedBy;
+    private @Nullable String lastRestartId;
+    boolean failsRestart;
+
+    /** The result of every consistency check on this node. */
+    String checkResult = "10";
+
+    String rejectedParameter = "";
+
+    /** Settings that were edited in the configuration files and require a restart. */
+    List<String> editedSettings = List.of();
+
+    private Map<String, String> parameters = Map.of();
+    final Set<String> slots = new HashSet<>();
+    private Optional<NodeParameters.RejectedParameters> rejected = Optional.empty();
+
+    /** The remaining lease time. */
+    Optional<Duration> lease = Optional.empty();
+
+    FakeAgent(ClusterId cluster, NodeId node, Map<NodeId, FakeAgent> peers) {
+        this.cluster = cluster;
+        this.node = node;
+        this.peers = peers;
+    }
+
+    @Override
+    public AgentReport state(Optional<Long> epoch, Optional<PostgresState> known, Optional<Integer> holdMillis) {
+        synchronized (peers) {
+            requireReachable();
+            return report();
+        }
+    }
+
+    @Override
+    public CommandResponse execute(AgentCommand command) {
+        synchronized (peers) {
+            requireReachable();
+            if (command.fencingToken().compareTo(accepted) < 0) {
+                throw new HttpClientErrorException(HttpStatus.CONFLICT);
+            }
+            accepted = command.fencingToken();
+            receivedCommands.add(command);
+            CommandOutcome outcome =
+                    execute(command.fencingToken(), command.action()) ? CommandOutcome.DONE : CommandOutcome.FAILED;
+            return CommandResponse.of(command, outcome, outcome == CommandOutcome.DONE ? "done" : "failed")
+                    .withReport(report());
+        }
+    }
+
+    @Override
+    public CheckResponse check(CheckRequest request) {
+        synchronized (peers) {
+            requireReachable();
+            return CheckResponse.of(checkResult, Optional.of(new Lsn(flushLsn)));
+        }
+    }
+
+    @Override
+    public ReloadResponse reload(ReloadRequest request) {
+        synchronized (peers) {
+            requireReachable();
+            return new ReloadResponse(editedSettings, List.of(), Optional.empty());
+        }
+    }
+
+    /** Simulates a client write of this many bytes. */
+    void write(long bytes) {
+        synchronized (peers) {
+            flushLsn += bytes;
+        }
+    }
+
+    void crash() {
+        synchronized (peers) {
+            unreachable = true;
+            state = PostgresState.CRASHED;
+        }
+    }
+
+    void reconnect() {
+        synchronized (peers) {
+            unreachable = false;
+        }
+    }
+
+    boolean isPrimary() {
+        synchronized (peers) {
+            return state == PostgresState.RUNNING && role.equals(Optional.of(PostgresRole.PRIMARY));
+        }
+    }
+
+    boolean isFollowing(FakeAgent primary) {
+        synchronized (peers) {
+            return state == PostgresState.RUNNING && primary.node.equals(upstream);
+        }
+    }
+
+    private boolean execute(FencingToken token, CommandAction action) {
+        return switch (action) {
+            case CommandAction.Create ignored -> {
+                if (state == PostgresState.ABSENT) {
+                    becomePrimary(1, 0);
+                }
+                yield isPrimary();
+            }
+            case CommandAction.Detach ignored -> {
+                boolean standby = state == PostgresState.RUNNING && role.equals(Optional.of(PostgresRole.STANDBY));
+                if (standby) {
+                    receiveWal();
+                    promotable = Promotable.DETACHED;
+                    upstream = null;
+                }
+                yield standby;
+            }
+            case CommandAction.Prepare ignored -> {
+                boolean follows = state == PostgresState.RUNNING && upstream != null;
+                promotable = follows ? Promotable.PREPARED : Promotable.NO;
+                yield follows;
+            }
+            case CommandAction.Promote promote -> {
+                if (!isPrimary() && promotable != Promotable.NO) {
+                    becomePrimary(timeline + 1, flushLsn);
+                }
+                syncQuorum = promote.synchronous();
+                yield isPrimary();
+            }
+            case CommandAction.Follow follow -> follow(follow.upstream());
+            case CommandAction.Reinitialize reinitialize -> {
+                clonedBy = token;
+                yield follow(reinitialize.upstream());
+            }
+            case CommandAction.Fence fence -> {
+                stoppedCleanly |= state == PostgresState.RUNNING && fence.mode() == CommandAction.FenceMode.FAST;
+                state = PostgresState.FENCED;
+                upstream = null;
+                yield true;
+            }
+            case CommandAction.Resume ignored -> {
+                state = PostgresState.RUNNING;
+                stoppedCleanly = false;
+                yield true;
+            }
+            case CommandAction.Synchronize synchronize -> {
+                syncQuorum = synchronize.synchronous();
+                yield isPrimary();
+            }
+            case CommandAction.Verify ignored -> isPrimary();
+            case CommandAction.DropSlots drop -> slots.removeAll(drop.names()) || isPrimary();
+            case CommandAction.Configure configure -> {
+                boolean valid = !configure.parameters().containsKey(rejectedParameter);
+                if (valid) {
+                    parameters = configure.parameters();
+                    rejected = Optional.empty();
+                } else {
+                    rejected = Optional.of(new NodeParameters.RejectedParameters(
+                            ServerParameters.digest(configure.parameters()), rejectedParameter + " is invalid"));
+                }
+                yield valid;
+            }
+            case CommandAction.Restart restart -> {
+                boolean restarts = !failsRestart;
+                lastRestartId = restarts ? restart.id() : lastRestartId;
+                yield restarts;
+            }
+            case CommandAction.Lease granted -> {
+                lease = Optional.of(granted.until().minus(Duration.ofSeconds(sequence)));
+                yield true;
+            }
+            case CommandAction.Release ignored -> {
+                lease = Optional.empty();
+                yield true;
+            }
+        };
+    }
+
+    private void becomePrimary(int newTimeline, long from) {
+        state = PostgresState.RUNNING;
+        role = Optional.of(PostgresRole.PRIMARY);
+        promotable = Promotable.NO;
+        upstream = null;
+        timeline = newTimeline;
+        forkedAt = from;
+    }
+
+    private boolean follow(NodeId source) {
+        state = PostgresState.RUNNING;
+        stoppedCleanly = false;
+        role = Optional.of(PostgresRole.STANDBY);
+        promotable = Promotable.NO;
+        upstream = source;
+        receiveWal();
+        return true;
+    }
+
+    private void receiveWal() {
+        if (upstream != null) {
+            FakeAgent source = Objects.requireNonNull(peers.get(upstream));
+            if (!source.unreachable) {
+                source.slots.add(SlotName.of(node));
+                timeline = source.timeline;
+                flushLsn = source.flushLsn;
+                forkedAt = source.forkedAt;
+            }
+        }
+    }
+
+    private AgentReport report() {
+        receiveWal();
+        boolean running = state == PostgresState.RUNNING;
+        return new AgentReport(
+                "one",
+                ++sequence,
+                Duration.ofNanos(System.nanoTime()),
+                cluster,
+                node,
+                accepted,
+                Optional.empty(),
+                state,
+                Optional.empty(),
+                role,
+                promotable,
+                stoppedCleanly,
+                running || stoppedCleanly
+                        ? Optional.of(new WalPosition(timeline, new Lsn(flushLsn)))
+                        : Optional.empty(),
+                running ? Optional.of(new Lsn(forkedAt)) : Optional.empty(),
+                Optional.ofNullable(upstream),
+                isPrimary() ? Optional.of(sender()) : Optional.empty(),
+                Optional.ofNullable(clonedBy),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.ofNullable(lastRestartId),
+                Optional.of(new NodeParameters(ServerParameters.digest(parameters), rejected, List.of(), Map.of())),
+                List.copyOf(slots),
+                new DataLossExposure(lease, Optional.empty(), List.of()));
+    }
+
+    private AgentReport.Sender sender() {
+        Map<NodeId, Lsn> flushed = new HashMap<>();
+        peers.values().stream()
+                .filter(peer -> node.equals(peer.upstream) && !peer.unreachable)
+                .forEach(peer -> flushed.put(peer.node, new Lsn(flushLsn)));
+        return new AgentReport.Sender(syncQuorum, Lsn.ZERO, flushed);
+    }
+
+    private void requireReachable() {
+        if (unreachable) {
+            throw new ResourceAccessException(node + " is unreachable");
+        }
+    }
+}

@@ -1,0 +1,355 @@
+package dev.holdfast.failover.primary;
+
+import dev.holdfast.client.HttpClients;
+import dev.holdfast.failover.agent.AgentClientFactory;
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.client.HookClientFactory;
+import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ConsistencyCheck;
+import dev.holdfast.model.replication.FailoverHook;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.PostgresSettings;
+import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import org.springframework.web.client.RestClient;
+
+/** Clusters of three nodes, a to c, with an in-memory store and fake agents. */
+final class FakeClusters {
+
+    private static final FailoverPolicy POLICY = new FailoverPolicy(
+            FailoverPolicy.Durability.QUORUM,
+            1,
+            FailoverPolicy.OnCrash.FAIL_OVER,
+            0L,
+            new FailoverPolicy.Timing(
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(1),
+                    Duration.ofMillis(100)),
+            FailoverPolicy.Flapping.DEFAULT);
+
+    private volatile Duration clockOffset = Duration.ZERO;
+    final InMemoryClusterStateStore store = new InMemoryClusterStateStore(this::now);
+    private final Map<NodeId, FakeAgent> agents = new ConcurrentHashMap<>();
+    final HookClientFactory web =
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticated;
+    final AgentClientFactory agentClients = address -> agent(new NodeId(address.host()));
+
+    /** Returns the store's time: the system time plus the offset. */
+    Instant now() {
+        return InstantSource.system().instant().plus(clockOffset);
+    }
+
+    /** Moves the store's clock forward. */
+    void advanceClock(Duration time) {
+        clockOffset = clockOffset.plus(time);
+    }
+
+    /** Declares a cluster whose nodes are healthy and have no data. */
+    ClusterId declare(String name) {
+        ClusterId cluster = new ClusterId(name);
+        List<NodeId> nodes = nodes(cluster);
+        Map<NodeId, FakeAgent> peers = new HashMap<>();
+        nodes.forEach(node -> peers.put(node, new FakeAgent(cluster, node, peers)));
+        agents.putAll(peers);
+        declare(
+                cluster,
+                Redundancy.ACTIVE_PASSIVE,
+                Optional.of(new PostgresSettings(POLICY, PostgresSettings.Listeners.NONE)),
+                Optional.empty());
+        putHealthyNodes(cluster);
+        return cluster;
+    }
+
+    /** Declares a deleted cluster again. Its databases have kept running. */
+    void redeclare(ClusterId cluster) {
+        declareParameters(cluster, Map.of());
+        putHealthyNodes(cluster);
+    }
+
+    /** Declares a webhook cluster whose nodes are healthy. */
+    ClusterId declareWebhookCluster(String name, WebhookSettings webhook) {
+        ClusterId cluster = new ClusterId(name);
+        declare(cluster, Redundancy.ACTIVE_PASSIVE, Optional.empty(), Optional.of(webhook));
+        putHealthyNodes(cluster);
+        return cluster;
+    }
+
+    /** Declares an N+1 cluster with healthy nodes, of which c is the spare. */
+    ClusterId declareWithSpare(String name) {
+        ClusterId cluster = new ClusterId(name);
+        declare(cluster, Redundancy.N_PLUS_ONE, Optional.empty(), Optional.empty());
+        putHealthyNodes(cluster);
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.NODE_DECLARED).about(cluster));
+            Node base = change.node(node(cluster, "c")).orElseThrow();
+            return change.put(new Node(
+                    base.id(),
+                    cluster,
+                    base.region(),
+                    base.zone(),
+                    base.address(),
+                    base.weight(),
+                    new FailoverTraits(Optional.empty(), 100, false, true),
+                    base.labels(),
+                    base.adminState(),
+                    base.synchronizedIn(),
+                    base.version()));
+        });
+        return cluster;
+    }
+
+    private void putHealthyNodes(ClusterId cluster) {
+        List<NodeId> nodes = nodes(cluster);
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.NODE_DECLARED).about(cluster));
+            nodes.forEach(node -> change.put(node(cluster, node)));
+            return change.revision();
+        });
+        nodes.forEach(node -> setVerdict(cluster, node, HealthStatus.HEALTHY));
+    }
+
+    /** Sets the cluster's failover hooks. */
+    void setHooks(ClusterId cluster, List<FailoverHook> hooks) {
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(cluster));
+            Cluster declared = change.cluster(cluster).orElseThrow();
+            return change.put(new Cluster(cluster, declared.settings().withHooks(hooks), declared.version()));
+        });
+    }
+
+    /** Sets the cluster's PostgreSQL parameters. */
+    void declareParameters(ClusterId cluster, Map<String, String> parameters) {
+        declare(
+                cluster,
+                Redundancy.ACTIVE_PASSIVE,
+                Optional.of(new PostgresSettings(POLICY, PostgresSettings.Listeners.NONE, parameters)),
+                Optional.empty());
+    }
+
+    /** Switches the cluster to async durability, in which the primary acknowledges writes under a lease. */
+    void declareAsync(ClusterId cluster) {
+        FailoverPolicy policy = new FailoverPolicy(
+                FailoverPolicy.Durability.ASYNC,
+                POLICY.synchronousStandbys(),
+                POLICY.onCrash(),
+                POLICY.maximumLagOnFailover(),
+                POLICY.timing(),
+                POLICY.flapping());
+        declare(
+                cluster,
+                Redundancy.ACTIVE_PASSIVE,
+                Optional.of(new PostgresSettings(policy, PostgresSettings.Listeners.NONE)),
+                Optional.empty());
+    }
+
+    /** Sets the consistency checks that run after a failover. */
+    void declareChecks(ClusterId cluster, List<ConsistencyCheck> checks) {
+        FailoverPolicy policy = new FailoverPolicy(
+                POLICY.durability(),
+                POLICY.synchronousStandbys(),
+                POLICY.onCrash(),
+                POLICY.maximumLagOnFailover(),
+                POLICY.timing(),
+                POLICY.flapping(),
+                List.of(),
+                new FailoverPolicy.Verification(checks, Duration.ofSeconds(1)),
+                FailoverPolicy.OnStandbyLoss.WAIT);
+        declare(
+                cluster,
+                Redundancy.ACTIVE_PASSIVE,
+                Optional.of(new PostgresSettings(policy, PostgresSettings.Listeners.NONE)),
+                Optional.empty());
+    }
+
+    void setAdminState(NodeId node, AdminState state) {
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.NODE_ADMIN_STATE_CHANGED)
+                    .about(change.node(node).orElseThrow().cluster(), node));
+            return change.put(change.node(node).orElseThrow().withAdminState(state));
+        });
+    }
+
+    void delete(ClusterId cluster) {
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DELETED).about(cluster));
+            change.delete(cluster);
+            return change.revision();
+        });
+    }
+
+    /** Declares an active-active cluster without nodes. */
+    ClusterId declareActiveActive(String name) {
+        ClusterId cluster = new ClusterId(name);
+        declare(cluster, Redundancy.ACTIVE_ACTIVE, Optional.empty(), Optional.empty());
+        return cluster;
+    }
+
+    private void declare(
+            ClusterId cluster,
+            Redundancy redundancy,
+            Optional<PostgresSettings> postgresql,
+            Optional<WebhookSettings> webhook) {
+        ClusterSettings base = StoreFixtures.cluster(cluster.value()).settings();
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(cluster));
+            if (change.region(new RegionId("eu")).isEmpty()) {
+                change.put(StoreFixtures.region("eu", "a"));
+            }
+            return change.put(new Cluster(
+                    cluster,
+                    base.toBuilder()
+                            .redundancy(redundancy)
+                            .routes(List.of())
+                            .postgresql(postgresql)
+                            .webhook(webhook)
+                            .build(),
+                    change.cluster(cluster).map(Cluster::version).orElse(Revision.NONE)));
+        });
+    }
+
+    static List<NodeId> nodes(ClusterId cluster) {
+        return List.of(node(cluster, "a"), node(cluster, "b"), node(cluster, "c"));
+    }
+
+    static NodeId node(ClusterId cluster, String letter) {
+        return new NodeId(cluster + "-" + letter);
+    }
+
+    private static Node node(ClusterId cluster, NodeId id) {
+        return new Node(
+                id,
+                cluster,
+                new RegionId("eu"),
+                new ZoneId("a"),
+                new Endpoint(id.value(), 5432),
+                1,
+                new FailoverTraits(Optional.of(new Endpoint(id.value(), 8008)), 100, false),
+                Map.of(),
+                AdminState.ENABLED,
+                Optional.of(0L),
+                Revision.NONE);
+    }
+
+    FakeAgent agent(NodeId node) {
+        return Objects.requireNonNull(agents.get(node));
+    }
+
+    FakeAgent agent(ClusterId cluster, String letter) {
+        return agent(node(cluster, letter));
+    }
+
+    void setVerdict(ClusterId cluster, NodeId node, HealthStatus status) {
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.NODE_BECAME_HEALTHY).about(cluster, node));
+            return change.put(new NodeHealth(
+                    node,
+                    status,
+                    Optional.of(status),
+                    0,
+                    change.now(),
+                    "test",
+                    change.health(node).map(NodeHealth::version).orElse(Revision.NONE)));
+        });
+    }
+
+    Optional<ClusterPrimary> findPrimary(ClusterId cluster) {
+        return store.read(view -> view.primary(cluster));
+    }
+
+    ClusterPrimary primary(ClusterId cluster) {
+        return findPrimary(cluster).orElseThrow();
+    }
+
+    FailoverPhase phase(ClusterId cluster) {
+        return primary(cluster).record().phase();
+    }
+
+    /** Queries every agent and then submits an operator request. */
+    FailoverCommands.Outcome request(ClusterId cluster, LongFunction<OperatorRequest> request) {
+        FailoverCommands commands = new FailoverCommands(store, new ClusterAgentClient(agentClients, System::nanoTime));
+        ClusterAgentClient.StatusResponses responses = commands.queryAgents(cluster);
+        return store.change(change -> commands.applyRequest(
+                change, cluster, responses, new FailoverCommands.RequestTemplate(Optional.empty(), request)));
+    }
+
+    long epoch(ClusterId cluster) {
+        return primary(cluster).record().fencingToken().epoch();
+    }
+
+    /** Returns whether the cluster is steady and both standbys are in the guaranteed quorum. */
+    boolean isFullyRecovered(ClusterId cluster) {
+        return findPrimary(cluster)
+                .filter(requirePrimary -> requirePrimary.record().phase() == FailoverPhase.STEADY
+                        && requirePrimary
+                                        .record()
+                                        .primaryState()
+                                        .guaranteed()
+                                        .standbys()
+                                        .size()
+                                == 2)
+                .isPresent();
+    }
+
+    /** Returns the cluster's events, oldest first. */
+    List<JournalEvent> events(ClusterId cluster) {
+        JournalFilter all = JournalFilter.ALL;
+        JournalFilter filter = new JournalFilter(
+                all.types(), all.region(), Optional.of(cluster), all.node(), all.actor(), all.from(), all.to());
+        return store.<List<JournalEvent>>read(view -> view.journal(filter, Optional.empty(), 10_000))
+                .reversed();
+    }
+
+    List<EventType> eventTypes(ClusterId cluster) {
+        return events(cluster).stream().map(event -> event.entry().type()).toList();
+    }
+
+    void await(ClusterId cluster, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError(
+                        "Timed out; primary state: " + findPrimary(cluster) + ", events: " + eventTypes(cluster));
+            }
+            try {
+                Thread.sleep(10);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.holdfast.failover.primary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.failover.publication.FakeEndpointProvider;
+import dev.holdfast.failover.publication.PublicationMetrics;
+import dev.holdfast.failover.publication.PublicationReconciler;
+import dev.holdfast.failover.publication.PublicationTimings;
+import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests failovers of fake nodes whose endpoints are published to a provider that the test can block. */
+class PublicationDuringFailoverTest {
+
+    private static final ClusterId DB = new ClusterId("db");
+    private static final NodeId A = FakeClusters.node(DB, "a");
+
+    private final FakeClusters clusters = new FakeClusters();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<AutoCloseable> running = new ArrayList<>();
+    private final FakeEndpointProvider provider = new FakeEndpointProvider();
+
+    @BeforeEach
+    void start() {
+        clusters.declare(DB.value());
+        ClusterStateReplica cache = new ClusterStateReplica(
+                clusters.store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        PrimaryControlLoop primaries = new PrimaryControlLoop(
+                new ClusterOwnershipReconciler.SharedState(clusters.store, clusters.store, cache),
+                new ClusterOwnershipReconciler.Clients(clusters.agentClients, clusters.web, executor),
+                new PrimaryTimings(Duration.ofMillis(20), Duration.ofMillis(500), Duration.ofMillis(20)),
+                new ClusterOwnershipReconciler.ReplicaContext(
+                        "replica", System::nanoTime, new FailoverMetrics(registry, clusters.store)),
+                Thread.ofPlatform().factory(),
+                wake -> {});
+        PublicationReconciler publication = new PublicationReconciler(
+                new PublicationReconciler.SharedState(clusters.store, cache, primaries::owns),
+                clusterSnapshot -> List.of(provider),
+                new PublicationTimings(
+                        Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofMillis(20)),
+                InstantSource.system(),
+                System::nanoTime,
+                new PublicationMetrics(registry));
+        cache.start();
+        primaries.start();
+        running.addAll(List.of(publication, primaries, cache));
+        clusters.await(DB, () -> clusters.isFullyRecovered(DB) && provider.hasPrimary(A.value()));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        provider.resume();
+        for (AutoCloseable resource : running) {
+            resource.close();
+        }
+        executor.close();
+    }
+
+    @Test
+    void publishesNewPrimaryAndJournalsBothChanges() {
+        failPrimary();
+
+        NodeId promoted = clusters.primary(DB).record().primaryState().primary();
+        clusters.await(DB, () -> provider.hasPrimary(promoted.value()));
+        clusters.await(
+                DB,
+                () -> clusters.eventTypes(DB).lastIndexOf(EventType.ENDPOINTS_PUBLISHED)
+                        > clusters.eventTypes(DB).lastIndexOf(EventType.PRIMARY_CHANGED));
+        assertThat(clusters.eventTypes(DB))
+                .containsSubsequence(
+                        EventType.FAILOVER_PROMOTING, EventType.PRIMARY_CHANGED, EventType.ENDPOINTS_PUBLISHED);
+    }
+
+    @Test
+    void failoverDoesNotWaitForHangingProvider() {
+        provider.hang();
+
+        failPrimary();
+
+        assertThat(provider.hasPrimary(A.value())).isTrue();
+        provider.resume();
+        clusters.await(
+                DB,
+                () -> provider.hasPrimary(
+                        clusters.primary(DB).record().primaryState().primary().value()));
+    }
+
+    /** Fails the primary and waits until another node has replaced it and the cluster is steady. */
+    private void failPrimary() {
+        long epoch = clusters.epoch(DB);
+        clusters.agent(A).crash();
+        clusters.setVerdict(DB, A, HealthStatus.UNHEALTHY);
+        clusters.await(DB, () -> clusters.phase(DB) == FailoverPhase.STEADY && clusters.epoch(DB) > epoch);
+        assertThat(clusters.primary(DB).record().primaryState().primary()).isNotEqualTo(A);
+    }
+}

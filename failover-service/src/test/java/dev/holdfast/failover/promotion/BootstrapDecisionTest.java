@@ -1,0 +1,81 @@
+package dev.holdfast.failover.promotion;
+
+import static dev.holdfast.failover.promotion.FailoverScenario.A;
+import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
+import static dev.holdfast.failover.promotion.FailoverScenario.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.failover.promotion.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PrimaryRecord;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests the bootstrap of clusters whose agents have accepted commands before: redeclared, or in a restored store. */
+class BootstrapDecisionTest {
+
+    private static final Map<dev.holdfast.model.topology.NodeId, HealthStatus> HEALTHY =
+            Map.of(A, HealthStatus.HEALTHY);
+
+    private final FailoverScenario failoverScenario = new FailoverScenario();
+
+    BootstrapDecisionTest() {
+        failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(7, 40));
+        failoverScenario.reportPrimary(A, 1, 100, ANY_1);
+        failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(6, 50));
+        failoverScenario.reportFollowing(B, A, 1, 100);
+    }
+
+    /** Otherwise every command would be rejected as stale, and the cluster could never fail over. */
+    @Test
+    void firstTokenExceedsAllAcceptedTokens() {
+        PrimaryRecord record = adoptedRecord(decide());
+
+        assertThat(record.fencingToken()).isEqualTo(new FencingToken(8, 51));
+        assertThat(record.primaryState().desiredSinceStep()).isEqualTo(51);
+        assertThat(record.primaryState().guaranteed().guaranteesNothing()).isTrue();
+    }
+
+    @Test
+    void startsStoppedPrimaryWithRepeatableCommand() {
+        failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(7, 40));
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, false, 1, 100);
+
+        assertThat(decide().command()).contains(new NodeCommand.Resume(A, new FencingToken(7, 40)));
+    }
+
+    @Test
+    void adoptsCleanlyStoppedPrimaryOnOperatorRequest() {
+        failoverScenario.record = failoverScenario.record.withFencingToken(new FencingToken(7, 40));
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.FENCED, true, 1, 100);
+        assertThat(adoptedRecord(decideAdoption()).primaryState().primary()).isEqualTo(A);
+
+        failoverScenario.reportStopped(A, Role.PRIMARY, Postgres.CRASHED, false, 0, 0);
+        assertThat(decideAdoption()).isInstanceOf(BootstrapDecision.Wait.class);
+    }
+
+    private BootstrapDecision decide() {
+        return BootstrapDecision.decide(
+                failoverScenario.now,
+                failoverScenario.policy,
+                failoverScenario.members,
+                failoverScenario.reports,
+                HEALTHY);
+    }
+
+    private BootstrapDecision decideAdoption() {
+        return BootstrapDecision.decideAdoption(
+                failoverScenario.now,
+                failoverScenario.policy,
+                failoverScenario.members,
+                failoverScenario.reports,
+                HEALTHY);
+    }
+
+    private static PrimaryRecord adoptedRecord(BootstrapDecision bootstrapDecision) {
+        assertThat(bootstrapDecision).isInstanceOf(BootstrapDecision.Adopt.class);
+        return ((BootstrapDecision.Adopt) bootstrapDecision).record();
+    }
+}

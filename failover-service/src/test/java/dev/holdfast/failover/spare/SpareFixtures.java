@@ -1,0 +1,119 @@
+package dev.holdfast.failover.spare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.client.HttpClients;
+import dev.holdfast.failover.client.HookClientFactory;
+import dev.holdfast.failover.primary.ClusterOwnershipReconciler;
+import dev.holdfast.failover.primary.PrimaryTimings;
+import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.SpareSettings;
+import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.springframework.web.client.RestClient;
+
+/** Creates spare reconcilers on the in-memory store. They make each call synchronously on the calling thread. */
+final class SpareFixtures {
+
+    static final PrimaryTimings TIMINGS =
+            new PrimaryTimings(Duration.ofMillis(200), Duration.ofSeconds(2), Duration.ofSeconds(1));
+
+    static final HookClientFactory HOOK_CLIENTS =
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticated;
+
+    private SpareFixtures() {}
+
+    static SpareReconciler reconciler(
+            InMemoryClusterStateStore store, ClusterStateReplica replica, MeterRegistry registry) {
+        return reconciler(
+                new ClusterOwnershipReconciler.SharedState(store, store, replica),
+                HOOK_CLIENTS,
+                new ClusterOwnershipReconciler.ReplicaContext(
+                        "test", System::nanoTime, new FailoverMetrics(registry, store)),
+                registry);
+    }
+
+    static SpareReconciler reconciler(
+            ClusterOwnershipReconciler.SharedState shared,
+            HookClientFactory clients,
+            ClusterOwnershipReconciler.ReplicaContext replicaContext,
+            MeterRegistry registry) {
+        return new SpareReconciler(
+                shared,
+                new ClusterOwnershipReconciler.Clients(
+                        address -> {
+                            throw new IllegalStateException("spares have no agents");
+                        },
+                        clients,
+                        Runnable::run),
+                TIMINGS,
+                replicaContext,
+                new SpareMetrics(registry));
+    }
+
+    /** Declares the N+1 cluster shop, in which shop-a and shop-b serve and shop-s is the spare. */
+    static void declareShop(ClusterStateStore store, UnaryOperator<ClusterSettings.Builder> customizer) {
+        ClusterId shop = new ClusterId("shop");
+        ClusterSettings.Builder settings = StoreFixtures.cluster(shop.value()).settings().toBuilder()
+                .redundancy(Redundancy.N_PLUS_ONE)
+                .routes(List.of())
+                .spares(Optional.of(new SpareSettings(Optional.empty(), Duration.ofSeconds(30))));
+        store.change(change -> {
+            change.record(StoreFixtures.entry(EventType.CLUSTER_DECLARED).about(shop));
+            change.put(StoreFixtures.region("eu", "a"));
+            change.put(new Cluster(shop, customizer.apply(settings).build(), Revision.NONE));
+            change.put(node(new NodeId("shop-a"), false));
+            change.put(node(new NodeId("shop-b"), false));
+            return change.put(node(new NodeId("shop-s"), true));
+        });
+    }
+
+    static Node node(NodeId id, boolean spare) {
+        return new Node(
+                id,
+                new ClusterId("shop"),
+                new RegionId("eu"),
+                new ZoneId("a"),
+                new Endpoint(id.value(), 80),
+                1,
+                new FailoverTraits(Optional.empty(), 100, false, spare),
+                Map.of(),
+                AdminState.ENABLED,
+                Optional.of(0L),
+                Revision.NONE);
+    }
+
+    /** Waits until the replica has caught up with the store. */
+    static void awaitReplica(ClusterStateReplica replica, ClusterStateStore store) {
+        Revision latest = store.read(StateView::revision);
+        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        while (replica.state().revision().compareTo(latest) < 0) {
+            assertThat(System.nanoTime() - deadline)
+                    .as("replica catches up before the timeout")
+                    .isNegative();
+            Thread.onSpinWait();
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.holdfast.gateway;
+
+import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
+import dev.holdfast.gateway.hints.HintSender;
+import dev.holdfast.gateway.routing.RoutedCluster;
+import dev.holdfast.gateway.routing.RoutingTable;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.snapshot.SnapshotFile.Snapshot;
+import dev.holdfast.model.state.ClusterState;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies each new cluster state to the routing table, and notifies the components that hold per-node or per-cluster
+ * state.
+ */
+final class RoutingTableUpdater implements Consumer<ClusterState> {
+
+    private static final Logger log = LoggerFactory.getLogger(RoutingTableUpdater.class);
+
+    private final UnaryOperator<ClusterState> routingState;
+    private final RoutingTableHolder table;
+    private final OutlierDetector outlierDetector;
+    private final NodeStatsRegistry nodes;
+    private final ClusterForwardingRegistry registry;
+    private final GatewayMeters meters;
+    private final HintSender hints;
+
+    /**
+     * Creates an updater.
+     *
+     * @param routingState maps the stored state to the state that this gateway uses for routing
+     */
+    RoutingTableUpdater(
+            UnaryOperator<ClusterState> routingState,
+            RoutingTableHolder table,
+            OutlierDetector outlierDetector,
+            NodeStatsRegistry nodes,
+            ClusterForwardingRegistry registry,
+            GatewayMeters meters,
+            HintSender hints) {
+        this.routingState = routingState;
+        this.table = table;
+        this.outlierDetector = outlierDetector;
+        this.nodes = nodes;
+        this.registry = registry;
+        this.meters = meters;
+        this.hints = hints;
+    }
+
+    /** Applies the snapshot, if there is one, and returns the initial state. */
+    ClusterState startFrom(Optional<Snapshot> snapshot) {
+        snapshot.ifPresent(stored -> {
+            log.info(
+                    "Routing by the snapshot written at {} (revision {}) until the store responds",
+                    stored.writtenAt(),
+                    stored.state().revision());
+            accept(stored.state());
+        });
+        return snapshot.map(Snapshot::state).orElse(ClusterState.EMPTY);
+    }
+
+    @Override
+    public void accept(ClusterState state) {
+        RoutingTable before = table.update(routingState.apply(state));
+        RoutingTable now = table.get();
+        outlierDetector.onTableChanged(before, now);
+        nodes.onTableChanged(now).forEach(removed -> {
+            meters.remove(removed);
+            hints.remove(removed);
+        });
+        registry.onTableChanged(now);
+        before.clusters().stream()
+                .map(RoutedCluster::id)
+                .filter(cluster -> now.cluster(cluster) == null)
+                .forEach(meters::remove);
+    }
+}

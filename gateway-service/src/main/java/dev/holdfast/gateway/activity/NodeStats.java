@@ -1,0 +1,131 @@
+package dev.holdfast.gateway.activity;
+
+import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
+import dev.holdfast.gateway.balancing.NodeLoad;
+import dev.holdfast.gateway.balancing.PeakEwmaLatency;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.RegionId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** Request statistics for one node and one cluster. Thread-safe. */
+public final class NodeStats implements NodeLoad {
+
+    private final NodeId node;
+    private final ClusterId cluster;
+    private final Optional<RegionId> region;
+    private final AtomicInteger outstanding = new AtomicInteger();
+    private final PeakEwmaLatency latency = new PeakEwmaLatency();
+    private final LongAdder responses = new LongAdder();
+    private final LongAdder errors = new LongAdder();
+    private final LongAdder totalLatencyNanos = new LongAdder();
+    private volatile long lastResponseAt;
+    private volatile boolean hasResponded;
+    private volatile @Nullable ObservedFailure lastFailure;
+
+    /**
+     * Creates empty statistics.
+     *
+     * @param region empty if the node is no longer in the routing table
+     */
+    NodeStats(NodeId node, ClusterId cluster, Optional<RegionId> region) {
+        this.node = node;
+        this.cluster = cluster;
+        this.region = region;
+    }
+
+    public NodeId node() {
+        return node;
+    }
+
+    public ClusterId cluster() {
+        return cluster;
+    }
+
+    Optional<RegionId> region() {
+        return region;
+    }
+
+    /**
+     * Counts a new in-flight request, unless that would exceed {@code limit}. The counter is incremented before the
+     * check, so that concurrent callers cannot exceed the limit. After a result of true, the caller must call
+     * {@link #endRequest}.
+     */
+    public boolean tryBeginRequest(int limit) {
+        if (outstanding.incrementAndGet() > limit) {
+            outstanding.decrementAndGet();
+            return false;
+        }
+        return true;
+    }
+
+    public void endRequest() {
+        outstanding.decrementAndGet();
+    }
+
+    /** Returns the number of in-flight requests, including those whose response body is still streaming. */
+    @Override
+    public int outstanding() {
+        return outstanding.get();
+    }
+
+    /** Records a response and its latency. A missing response counts as an error. */
+    public void recordResponse(long nanos, boolean error) {
+        responses.increment();
+        totalLatencyNanos.add(nanos);
+        if (error) {
+            errors.increment();
+        }
+    }
+
+    long responses() {
+        return responses.sum();
+    }
+
+    long errors() {
+        return errors.sum();
+    }
+
+    Duration totalLatency() {
+        return Duration.ofNanos(totalLatencyNanos.sum());
+    }
+
+    /** Records that the node responded to a request at the monotonic time {@code now}. */
+    public void markResponded(long now) {
+        lastResponseAt = now;
+        hasResponded = true;
+    }
+
+    /** Returns whether the node has responded to any request since the given monotonic time. */
+    public boolean hasRespondedSince(long since) {
+        return hasResponded && lastResponseAt - since >= 0;
+    }
+
+    /** Returns the monotonic time of the last response, or {@code since} if there has been none since then. */
+    public long lastResponseSince(long since) {
+        long last = lastResponseAt;
+        return hasResponded && last - since >= 0 ? last : since;
+    }
+
+    /** Records the latency of a response, or the time spent waiting for one that did not arrive. */
+    public void recordLatency(long nanos, long now) {
+        latency.record(nanos, now);
+    }
+
+    @Override
+    public double latency(long now) {
+        return latency.estimateAt(now);
+    }
+
+    public void recordFailure(ObservedFailure failure) {
+        lastFailure = failure;
+    }
+
+    public Optional<ObservedFailure> lastFailure() {
+        return Optional.ofNullable(lastFailure);
+    }
+}

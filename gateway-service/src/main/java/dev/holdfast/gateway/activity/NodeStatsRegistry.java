@@ -1,0 +1,153 @@
+package dev.holdfast.gateway.activity;
+
+import dev.holdfast.api.GatewayNodeView;
+import dev.holdfast.api.GatewayTrafficView;
+import dev.holdfast.api.NodeTrafficView;
+import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
+import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.routing.RoutedCluster;
+import dev.holdfast.gateway.routing.RoutingTable;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.routing.Target;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.RegionId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the statistics of all nodes. There is one entry per node and cluster, because clusters share regional gateways.
+ * An entry exists while the table routes the cluster to the node or a request is in flight.
+ */
+public final class NodeStatsRegistry implements NodeActivity {
+
+    private final Map<NodeId, Map<ClusterId, NodeStats>> statsByNode = new ConcurrentHashMap<>();
+    private final RegionTrafficTotals totals = new RegionTrafficTotals();
+    private final RoutingTableHolder table;
+    private final OutlierDetector outlierDetector;
+    private final ToIntFunction<NodeId> connections;
+
+    /**
+     * Creates an empty registry.
+     *
+     * @param connections returns the number of TCP connections to a node; it only decreases once the table takes the
+     *     node out of service
+     */
+    public NodeStatsRegistry(
+            RoutingTableHolder table, OutlierDetector outlierDetector, ToIntFunction<NodeId> connections) {
+        this.table = table;
+        this.outlierDetector = outlierDetector;
+        this.connections = connections;
+    }
+
+    /** Returns the statistics for the node and cluster, and creates them if necessary. */
+    public NodeStats of(NodeId node, ClusterId cluster) {
+        NodeStats known = statsByCluster(node).get(cluster);
+        return known != null
+                ? known
+                : statsByNode
+                        .computeIfAbsent(node, id -> new ConcurrentHashMap<>())
+                        .computeIfAbsent(cluster, id -> new NodeStats(node, id, regionOf(node, id)));
+    }
+
+    private Optional<RegionId> regionOf(NodeId node, ClusterId cluster) {
+        return Optional.ofNullable(table.get().cluster(cluster)).flatMap(routed -> routed.regionOf(node));
+    }
+
+    private Map<ClusterId, NodeStats> statsByCluster(NodeId node) {
+        return statsByNode.getOrDefault(node, Map.of());
+    }
+
+    /** Removes idle entries that are no longer routed, and returns the nodes that are no longer in the table. */
+    public List<NodeId> onTableChanged(RoutingTable now) {
+        statsByNode
+                .values()
+                .forEach(known -> known.values().removeIf(stats -> {
+                    boolean unused =
+                            stats.outstanding() == 0 && !isRoutedTo(now.cluster(stats.cluster()), stats.node());
+                    if (unused) {
+                        totals.addRemoved(stats);
+                    }
+                    return unused;
+                }));
+        List<NodeId> removed = statsByNode.entrySet().stream()
+                .filter(known -> known.getValue().isEmpty() && now.clusterOf(known.getKey()) == null)
+                .map(Map.Entry::getKey)
+                .toList();
+        removed.forEach(statsByNode::remove);
+        return removed;
+    }
+
+    private static boolean isRoutedTo(@Nullable RoutedCluster cluster, NodeId node) {
+        return cluster != null && cluster.nodes().contains(node);
+    }
+
+    @Override
+    public Revision tableRevision() {
+        return table.get().revision();
+    }
+
+    @Override
+    public GatewayNodeView nodeView(NodeId node) {
+        // Read the table first, so that every request admitted by this table is included in the count below.
+        RoutingTable current = table.get();
+        int outstanding = statsByCluster(node).values().stream()
+                .mapToInt(NodeStats::outstanding)
+                .sum();
+        int open = connections.applyAsInt(node);
+        RoutedCluster cluster = current.clusterOf(node);
+        Target target = cluster == null ? null : cluster.serving(node);
+        Optional<Instant> ejectedUntil = cluster == null
+                ? Optional.empty()
+                : outlierDetector.ejectedNodes(cluster.id()).until(node);
+        return new GatewayNodeView(
+                node,
+                current.revision(),
+                cluster != null,
+                target != null && target.healthy(),
+                outstanding,
+                open,
+                ejectedUntil);
+    }
+
+    @Override
+    public List<NodeTrafficView> trafficByNode(ClusterId id) {
+        RoutedCluster cluster = table.get().cluster(id);
+        return cluster == null
+                ? List.of()
+                : cluster.nodes().stream().sorted().map(this::trafficOf).toList();
+    }
+
+    @Override
+    public List<GatewayTrafficView.Forwarded> trafficByRegion() {
+        return totals.totalsIncluding(statsByNode.values().stream().flatMap(known -> known.values().stream()));
+    }
+
+    private NodeTrafficView trafficOf(NodeId node) {
+        GatewayNodeView now = nodeView(node);
+        Collection<NodeStats> stats = statsByCluster(node).values();
+        return new NodeTrafficView(
+                node,
+                now.takesTraffic(),
+                now.outstanding() + now.connections(),
+                stats.stream().mapToLong(NodeStats::responses).sum(),
+                stats.stream().mapToLong(NodeStats::errors).sum(),
+                stats.stream().map(NodeStats::totalLatency).reduce(Duration.ZERO, Duration::plus));
+    }
+
+    @Override
+    public Optional<ObservedFailure> lastFailure(NodeId node) {
+        return statsByCluster(node).values().stream()
+                .flatMap(stats -> stats.lastFailure().stream())
+                .max(Comparator.comparing(ObservedFailure::at));
+    }
+}

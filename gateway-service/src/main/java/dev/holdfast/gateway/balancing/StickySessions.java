@@ -1,0 +1,60 @@
+package dev.holdfast.gateway.balancing;
+
+import dev.holdfast.gateway.routing.Target;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.StickyCookie;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves sticky sessions to targets.
+ *
+ * @param scope whether a session is pinned to a node or to a region
+ * @param byToken an available node for each {@link SessionToken}; for a region, any of its nodes
+ */
+record StickySessions(StickyCookie.Scope scope, Map<String, Target> byToken) {
+
+    static StickySessions of(ClusterId cluster, Optional<StickyCookie> declared, List<Target> available) {
+        Map<String, Target> byToken = new HashMap<>();
+        declared.ifPresent(cookie ->
+                available.forEach(target -> byToken.put(SessionToken.of(cluster, cookie.scope(), target), target)));
+        return new StickySessions(declared.map(StickyCookie::scope).orElse(StickyCookie.Scope.NODE), byToken);
+    }
+
+    /** Returns an untried target with capacity that matches the session, or null if there is none. */
+    @Nullable
+    Target pick(TierSelector tierSelector, NodeRequest request, Predicate<Target> hasCapacity) {
+        if (request.boundNode() != null) {
+            return tierSelector.pick(
+                    request.key(),
+                    request.attempted(),
+                    hasCapacity.and(target -> target.id().equals(request.boundNode())));
+        }
+        Target pinned = find(request);
+        if (pinned == null) {
+            return null;
+        }
+        return switch (scope) {
+            case NODE -> !request.attempted().includesNodeOf(pinned) && hasCapacity.test(pinned) ? pinned : null;
+            case REGION ->
+                tierSelector.pick(
+                        request.key(),
+                        request.attempted(),
+                        hasCapacity.and(target -> target.region().equals(pinned.region())));
+        };
+    }
+
+    /** Returns whether the session is pinned to exactly this node. */
+    boolean isPinnedTo(NodeRequest request, Target target) {
+        Target pinned = scope == StickyCookie.Scope.NODE ? find(request) : null;
+        return pinned != null && pinned.id().equals(target.id());
+    }
+
+    private @Nullable Target find(NodeRequest request) {
+        return request.session() == null ? null : byToken.get(request.session());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.holdfast.gateway.control.apiproxy;
+
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.gateway.control.ControlPlaneShutdownSignal;
+import dev.holdfast.model.topology.Endpoint;
+import java.util.Arrays;
+import java.util.List;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cloud.gateway.config.HttpClientCustomizer;
+import org.springframework.cloud.gateway.route.Route;
+import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Configures the routes of the API proxy, one per service. They do not change at run time. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ApiProxySettings.class)
+public class ApiProxyConfiguration {
+
+    @Bean
+    RouteLocator apiProxyRoutes(
+            ServiceDirectory services, ApiProxySettings settings, ControlPlaneShutdownSignal shutdown) {
+        List<Route> routes = Arrays.stream(UpstreamService.values())
+                .map(upstream -> route(upstream, services, settings, shutdown.signal()))
+                .toList();
+        return () -> Flux.fromIterable(routes);
+    }
+
+    /** The built-in retry of the HTTP client could resend a write request that a replica has already executed. */
+    @Bean
+    HttpClientCustomizer disableClientRetry() {
+        return client -> client.disableRetry(true).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
+    }
+
+    private static Route route(
+            UpstreamService upstream, ServiceDirectory services, ApiProxySettings settings, Mono<Void> shutdown) {
+        ReplicaSelector replicaSelector = new ReplicaSelector(
+                services.addresses(upstream.serviceId()), settings.avoidFailedFor(), System::nanoTime);
+        // The URI is a placeholder, which the replica filter replaces with a real address.
+        return Route.async()
+                .id(upstream.service())
+                .uri("http://" + upstream.service())
+                .predicate(exchange -> UpstreamService.forPath(exchange.getRequest()
+                                .getPath()
+                                .pathWithinApplication()
+                                .value())
+                        .filter(upstream::equals)
+                        .isPresent())
+                .filter(new RequestLimitsFilter(upstream, settings, shutdown))
+                .filter(new ReplicaRetryFilter(upstream, replicaSelector, settings.perTryTimeout(), System::nanoTime))
+                .build();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.holdfast.gateway.control.apiproxy;
+
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.gateway.filter.GatewayFilter;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.filter.RouteToRequestUrlFilter;
+import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
+import org.springframework.core.Ordered;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/**
+ * Tries the replicas of a service in turn, each at most once, until one responds. A request is retried only if its
+ * method is safe or it was never sent. Any response ends the attempts, including an error response.
+ */
+final class ReplicaRetryFilter implements GatewayFilter, Ordered {
+
+    private static final Logger log = LoggerFactory.getLogger(ReplicaRetryFilter.class);
+
+    private static final Set<HttpMethod> SAFE_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+
+    private final UpstreamService upstream;
+    private final ReplicaSelector replicaSelector;
+    private final Duration perTryTimeout;
+    private final LongSupplier nanoClock;
+
+    ReplicaRetryFilter(
+            UpstreamService upstream, ReplicaSelector replicaSelector, Duration perTryTimeout, LongSupplier nanoClock) {
+        this.upstream = upstream;
+        this.replicaSelector = replicaSelector;
+        this.perTryTimeout = perTryTimeout;
+        this.nanoClock = nanoClock;
+    }
+
+    @Override
+    public int getOrder() {
+        return RouteToRequestUrlFilter.ROUTE_TO_URL_FILTER_ORDER + 1;
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+        List<URI> order = replicaSelector.nextAttemptOrder();
+        if (order.isEmpty()) {
+            return Mono.error(new ProblemException(
+                    ProblemCode.SERVICE_UNAVAILABLE,
+                    "No replica of " + upstream.service() + " is configured or ready."));
+        }
+        return attempt(order, exchange, chain);
+    }
+
+    private Mono<Void> attempt(List<URI> untried, ServerWebExchange exchange, GatewayFilterChain chain) {
+        URI replica = untried.getFirst();
+        List<URI> others = untried.subList(1, untried.size());
+        ServerHttpRequest request = exchange.getRequest();
+        boolean retryable = SAFE_METHODS.contains(request.getMethod());
+
+        exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, target(replica, request.getURI()));
+        Mono<Void> response = chain.filter(exchange);
+        if (retryable && !others.isEmpty()) {
+            response = response.timeout(perTryTimeout);
+        }
+        long startedAt = nanoClock.getAsLong();
+        return response.doOnSuccess(done -> replicaSelector.recordResponse(replica))
+                // Canceled because the request timed out or the client disconnected.
+                .doOnCancel(() -> {
+                    if (nanoClock.getAsLong() - startedAt >= perTryTimeout.toNanos()) {
+                        replicaSelector.recordFailure(replica);
+                    }
+                })
+                .onErrorResume(failure -> {
+                    boolean notSent = isConnectFailure(failure);
+                    replicaSelector.recordFailure(replica);
+                    log.warn(
+                            "{} at {} did not respond to {}",
+                            upstream.service(),
+                            replica,
+                            request.getMethod(),
+                            failure.toString());
+                    if (others.isEmpty() || (!retryable && !notSent)) {
+                        return Mono.error(unavailable(retryable || notSent));
+                    }
+                    ServerWebExchangeUtils.reset(exchange);
+                    return attempt(others, exchange, chain);
+                });
+    }
+
+    private ProblemException unavailable(boolean safeToRetry) {
+        String advice = safeToRetry
+                ? "Retry shortly."
+                : "The request may have been executed. Check the result before you retry, "
+                        + "or retry with the same Idempotency-Key.";
+        return new ProblemException(
+                ProblemCode.SERVICE_UNAVAILABLE, "No replica of " + upstream.service() + " responded. " + advice);
+    }
+
+    private static boolean isConnectFailure(Throwable failure) {
+        return failure instanceof ConnectException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof UnknownHostException;
+    }
+
+    private static URI target(URI replica, URI requested) {
+        String base = replica.toString().replaceFirst("/+$", "");
+        String query = requested.getRawQuery() == null ? "" : "?" + requested.getRawQuery();
+        return URI.create(base + requested.getRawPath() + query);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.holdfast.gateway.control.apiproxy;
+
+import dev.holdfast.discovery.ServiceId;
+import java.util.Optional;
+import java.util.Set;
+
+/** A service behind the API proxy. */
+public enum UpstreamService {
+    REGION("region-service"),
+    HEALTH("health-service"),
+    FAILOVER("failover-service");
+
+    private static final String API = "/api/v1/";
+
+    private static final Set<String> NODE_HEALTH_PATHS = Set.of("health", "probe", "hints", "heartbeat");
+
+    private static final Set<String> CLUSTER_OPERATION_PATHS = Set.of(
+            "rolling-restart",
+            "primary",
+            "explain",
+            "readiness",
+            "replication",
+            "failover",
+            "switchover",
+            "publication",
+            "nodes",
+            "parameters",
+            "reload",
+            "spares");
+
+    private static final Set<String> NODE_OPERATION_PATHS = Set.of("drain", "maintenance", "enable", "restart");
+
+    private final String service;
+
+    UpstreamService(String service) {
+        this.service = service;
+    }
+
+    /** Returns the service name that is used in logs and API documents. */
+    public String service() {
+        return service;
+    }
+
+    ServiceId serviceId() {
+        return switch (this) {
+            case REGION -> ServiceId.REGION;
+            case HEALTH -> ServiceId.HEALTH;
+            case FAILOVER -> ServiceId.FAILOVER;
+        };
+    }
+
+    /** Returns the service that handles {@code path}, which may be a template, or empty if there is none. */
+    public static Optional<UpstreamService> forPath(String path) {
+        if (!path.startsWith(API)) {
+            return Optional.empty();
+        }
+        String[] segments = path.substring(API.length()).split("/", -1);
+        String last = segments[segments.length - 1];
+        boolean isSubresource = segments.length == 3;
+        return switch (segments[0]) {
+            case "nodes" -> {
+                if (isSubresource && NODE_HEALTH_PATHS.contains(last)) {
+                    yield Optional.of(HEALTH);
+                }
+                yield Optional.of(isSubresource && NODE_OPERATION_PATHS.contains(last) ? FAILOVER : REGION);
+            }
+            case "clusters" ->
+                Optional.of(segments.length > 2 && CLUSTER_OPERATION_PATHS.contains(segments[2]) ? FAILOVER : REGION);
+            case "regions",
+                    "journal",
+                    "routing-controls",
+                    "safety-rules",
+                    "hosts",
+                    "applications",
+                    "deployments",
+                    "evacuations",
+                    "region-matrix" -> Optional.of(REGION);
+            case "observers" -> Optional.of(HEALTH);
+            case "operations", "failovers" -> Optional.of(FAILOVER);
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,280 @@
+package dev.holdfast.gateway.forwarding;
+
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR;
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_CONN_ATTR;
+
+import dev.holdfast.gateway.activity.NodeStats;
+import dev.holdfast.gateway.balancing.NodeInstance;
+import dev.holdfast.model.topology.NodeProtocol;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http2.Http2StreamChannel;
+import io.netty.util.AttributeKey;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.netty.Connection;
+import reactor.netty.NettyPipeline;
+import reactor.netty.channel.ChannelOperations;
+import reactor.netty.http.client.HttpClientRequest;
+import reactor.netty.http.client.HttpClientResponse;
+import reactor.netty.http.server.HttpServerResponse;
+
+/**
+ * One attempt of a request on one node. The response is held here until {@link #forwardResponse}. An abandoned attempt, whose
+ * response may arrive at any time on another thread, therefore never modifies the client's exchange, and its connection
+ * is closed regardless of which happens first.
+ */
+final class Attempt implements ResponseHandler.Listener {
+
+    private static final HttpStatusCode NONE = HttpStatusCode.valueOf(200);
+
+    /** Set on connections that have carried a request. */
+    private static final AttributeKey<Boolean> USED = AttributeKey.valueOf(Attempt.class, "used");
+
+    private final ForwardedRequest request;
+    private final NodeInstance node;
+    private final NodeStats nodeStats;
+    private final Sinks.Empty<Void> continued = Sinks.empty();
+    private final long startedAt;
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private volatile HttpStatusCode status = NONE;
+    private volatile @Nullable UpstreamResponse upstreamResponse;
+    private volatile @Nullable Tunnel tunnel;
+
+    private volatile boolean abandoned;
+    private volatile @Nullable NodeConnection connection;
+    private volatile boolean connected;
+    private volatile boolean connectionReused;
+    private volatile boolean mayHaveBeenSent;
+    private volatile boolean streamRefused;
+
+    private record UpstreamResponse(HttpClientResponse head, Connection connection) {}
+
+    /** Creates an attempt, which counts as in flight until {@link #end}. */
+    Attempt(ForwardedRequest request, NodeInstance node, NodeStats nodeStats, long startedAt) {
+        this.request = request;
+        this.node = node;
+        this.nodeStats = nodeStats;
+        this.startedAt = startedAt;
+    }
+
+    /** Returns the node's scheme, host and port. */
+    String origin() {
+        return (request.protocol() == NodeProtocol.HTTPS ? "https://" : "http://")
+                + node.target().address();
+    }
+
+    NodeInstance node() {
+        return node;
+    }
+
+    NodeStats nodeRecord() {
+        return nodeStats;
+    }
+
+    long startedAt() {
+        return startedAt;
+    }
+
+    /** Records that a connection is available for the request. */
+    void markConnected(boolean sending) {
+        mayHaveBeenSent = sending;
+        connected = true;
+    }
+
+    /** Discards the state of the previous connection, before the attempt is resent on a new one. */
+    void resetConnectionState() {
+        connected = false;
+        mayHaveBeenSent = false;
+        streamRefused = false;
+    }
+
+    /** Returns the body, recording when sending starts. */
+    Flux<DataBuffer> trackSending(Flux<DataBuffer> body) {
+        return body.doOnSubscribe(subscription -> mayHaveBeenSent = true);
+    }
+
+    boolean isConnected() {
+        return connected;
+    }
+
+    /** Returns whether the connection had carried an earlier request. */
+    boolean isOnReusedConnection() {
+        return connectionReused;
+    }
+
+    /** Returns whether sending has started, so that the node may have received part of the request. */
+    boolean mayHaveBeenSent() {
+        return mayHaveBeenSent;
+    }
+
+    /** Returns whether the node reported, over HTTP/2, that it did not process the request. */
+    boolean isStreamRefused() {
+        return streamRefused;
+    }
+
+    void recordResponse(HttpClientResponse head, Connection upstream) {
+        status = HttpStatusCode.valueOf(head.status().code());
+        upstreamResponse = new UpstreamResponse(head, upstream);
+    }
+
+    /** Completes when the node has sent 100 Continue. */
+    Mono<Void> continued() {
+        return continued.asMono();
+    }
+
+    @Override
+    public void onInterimResponse(HttpResponse response) {
+        if (response.status().equals(HttpResponseStatus.CONTINUE)) {
+            var _ = continued.tryEmitEmpty();
+        } else if (!abandoned && request.isAwaited()) {
+            InterimResponses.forward(
+                    response,
+                    ServerHttpRequestDecorator.getNativeRequest(
+                            request.exchange().getRequest()));
+        }
+    }
+
+    @Override
+    public boolean onUpgrade(ChannelHandlerContext context) {
+        if (request.isUpgrade()) {
+            tunnel = new Tunnel(context);
+            if (abandoned) {
+                closeConnection();
+            }
+        }
+        return request.isUpgrade();
+    }
+
+    /** After {@link #forwardResponse}, relays an upgraded connection until it closes. Completes immediately for other responses. */
+    Mono<Void> relayIfUpgraded() {
+        Tunnel upgraded = tunnel;
+        UpstreamResponse received = upstreamResponse;
+        if (upgraded == null || received == null) {
+            return Mono.empty();
+        }
+        ServerHttpResponse response = request.exchange().getResponse();
+        response.getHeaders()
+                .addAll(HttpHeaders.UPGRADE, received.head().responseHeaders().getAll(HttpHeaderNames.UPGRADE));
+        HttpServerResponse sent = ServerHttpResponseDecorator.getNativeResponse(response);
+        return response.setComplete().then(Mono.defer(() -> upgraded.open(request.channel(), sent.responseHeaders())));
+    }
+
+    HttpStatusCode status() {
+        return status;
+    }
+
+    /** Returns whether a regional gateway rejected the request because of a limit. The header is ignored from nodes. */
+    boolean isRejectedByGateway() {
+        UpstreamResponse received = upstreamResponse;
+        return received != null
+                && received.head().responseHeaders().contains(RequestRejectedException.HEADER)
+                && node.cluster().isBehindGateways();
+    }
+
+    /**
+     * Makes this attempt's response the client's response. Copies the headers, and leaves the body to the write filter.
+     */
+    void forwardResponse() {
+        UpstreamResponse received = upstreamResponse;
+        if (received == null) {
+            return;
+        }
+        ServerWebExchange exchange = request.exchange();
+        boolean rpc = request.protocol() == NodeProtocol.H2C && request.isDirect();
+        exchange.getAttributes().put(CLIENT_RESPONSE_ATTR, received.head());
+        // Without a body to write, the headers also end the client's response.
+        if (tunnel == null && !(rpc && isTrailersOnly(received.head()))) {
+            exchange.getAttributes()
+                    .put(CLIENT_RESPONSE_CONN_ATTR, request.withReadTimeout(new NodeConnection(received.connection())));
+        }
+        ServerHttpResponse response = exchange.getResponse();
+        response.setStatusCode(status);
+        HopByHopHeaders hopByHopHeaders =
+                HopByHopHeaders.of(received.head().responseHeaders().getAll(HttpHeaderNames.CONNECTION));
+        for (Map.Entry<String, String> header : received.head().responseHeaders()) {
+            // A 426 response must name the required protocol (RFC 9110, section 15.5.22).
+            if (!hopByHopHeaders.contains(header.getKey())
+                    || (status == HttpStatus.UPGRADE_REQUIRED
+                            && HttpHeaderNames.UPGRADE.contentEqualsIgnoreCase(header.getKey()))) {
+                response.getHeaders().add(header.getKey(), header.getValue());
+            }
+        }
+        boolean chunked = received.head().responseHeaders().contains(HttpHeaderNames.TRANSFER_ENCODING);
+        if (rpc || (chunked && request.isDirect())) {
+            ResponseTrailersHandler.forward(
+                    received.head(), ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest()));
+        }
+    }
+
+    /**
+     * Returns whether this is a gRPC Trailers-Only response, in which a failed call sends its status in the headers.
+     */
+    private static boolean isTrailersOnly(HttpClientResponse head) {
+        return head.responseHeaders().contains("grpc-status");
+    }
+
+    /** Abandons the attempt: discards any response and closes the connection. */
+    void abandon() {
+        abandoned = true;
+        closeConnection();
+        end();
+    }
+
+    /** Removes the attempt from the node's in-flight count. Idempotent. */
+    void end() {
+        if (ended.compareAndSet(false, true)) {
+            nodeStats.endRequest();
+        }
+    }
+
+    /**
+     * Called by the HTTP client with the connection on which it is about to send a request. The connection is recorded
+     * because data that arrives after the attempt was abandoned has no subscriber, but must still be released.
+     */
+    static void onRequest(HttpClientRequest request, Connection upstream) {
+        Channel channel = upstream.channel();
+        Attempt attempt = request.currentContextView().getOrDefault(Attempt.class, null);
+        ResponseHandler.watch(channel.pipeline(), attempt);
+        ChannelOperations<?, ?> exchange = ChannelOperations.get(channel);
+        if (exchange != null && attempt != null) {
+            Channel connection = channel;
+            if (channel instanceof Http2StreamChannel) {
+                connection = channel.parent();
+                RefusedStreamDetector detector = new RefusedStreamDetector(() -> attempt.streamRefused = true);
+                channel.pipeline().addBefore(NettyPipeline.ReactiveBridge, null, detector);
+            }
+            attempt.connectionReused = connection.attr(USED).getAndSet(true) != null;
+            attempt.connection = new NodeConnection(exchange);
+            // Whichever of this method and abandon() runs second sees the other's write and closes the connection.
+            if (attempt.abandoned) {
+                attempt.closeConnection();
+            }
+        }
+    }
+
+    private void closeConnection() {
+        Tunnel upgraded = tunnel;
+        NodeConnection current = connection;
+        if (upgraded != null) {
+            upgraded.close();
+        } else if (current != null) {
+            current.dispose();
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.holdfast.gateway.forwarding;
+
+import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
+import dev.holdfast.gateway.overload.AdmissionController;
+import dev.holdfast.gateway.retry.HedgeDelayEstimator;
+import dev.holdfast.gateway.retry.RetryBudget;
+import dev.holdfast.gateway.routing.RoutedCluster;
+import dev.holdfast.gateway.routing.RoutingTable;
+import dev.holdfast.model.topology.ClusterId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/** Holds the load balancer, retry budget, hedge delay and admission controller of each cluster. Thread-safe. */
+public final class ClusterForwardingRegistry {
+
+    private final Map<ClusterId, ClusterForwardingState> clusters = new ConcurrentHashMap<>();
+    private final ClusterLoadBalancer.BalancerContext context;
+    private final LongSupplier nanoClock;
+
+    public ClusterForwardingRegistry(ClusterLoadBalancer.BalancerContext context, LongSupplier nanoClock) {
+        this.context = context;
+        this.nanoClock = nanoClock;
+    }
+
+    ClusterForwardingState of(ClusterId cluster) {
+        ClusterForwardingState existing = clusters.get(cluster);
+        return existing != null ? existing : clusters.computeIfAbsent(cluster, this::create);
+    }
+
+    private ClusterForwardingState create(ClusterId cluster) {
+        return new ClusterForwardingState(
+                new ClusterLoadBalancer(cluster, context),
+                new RetryBudget(nanoClock),
+                new HedgeDelayEstimator(),
+                new AdmissionController(cluster, nanoClock.getAsLong()));
+    }
+
+    /** Returns the cluster's admission controller. */
+    public AdmissionController admission(ClusterId cluster) {
+        return of(cluster).admission();
+    }
+
+    /** Returns whether so few of the cluster's nodes are available that requests are spread over all of them. */
+    public boolean isInPanic(ClusterId cluster) {
+        RoutedCluster routed = context.table().get().cluster(cluster);
+        // Panic mode does not apply to databases, whose connections go only to nodes that can serve them.
+        return routed != null
+                && routed.settings().postgresql().isEmpty()
+                && of(cluster).balancer().isInPanic();
+    }
+
+    /** Removes the state of deleted clusters. */
+    public void onTableChanged(RoutingTable now) {
+        clusters.keySet().removeIf(cluster -> now.cluster(cluster) == null);
+    }
+}

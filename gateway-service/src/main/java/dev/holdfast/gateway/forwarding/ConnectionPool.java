@@ -1,0 +1,146 @@
+package dev.holdfast.gateway.forwarding;
+
+import dev.holdfast.gateway.DataPlaneLimits;
+import dev.holdfast.gateway.GatewaySettings;
+import dev.holdfast.model.topology.Endpoint;
+import io.netty.channel.ChannelOption;
+import io.netty.resolver.AddressResolverGroup;
+import java.time.Duration;
+import org.springframework.context.SmartLifecycle;
+import reactor.core.publisher.Mono;
+import reactor.netty.ChannelPipelineConfigurer;
+import reactor.netty.http.HttpResources;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.resources.ConnectionProvider;
+import reactor.netty.resources.LoopResources;
+import reactor.netty.transport.NameResolverProvider;
+
+/**
+ * Pools keep-alive connections to nodes.
+ *
+ * <p>A node may close an idle connection at any time. If that coincides with a new request, it is unknown whether the
+ * node received the request. Retryable requests therefore use any connection. Other requests use a new or recently used
+ * connection, which no node closes that soon.
+ */
+final class ConnectionPool implements SmartLifecycle {
+
+    /** Servers that support keep-alive retain idle connections for at least 2 s. */
+    private static final Duration SHORT_MAX_IDLE = Duration.ofSeconds(1);
+
+    /** Interval between checks for the pools of removed nodes. */
+    private static final Duration POOL_CLEANUP_INTERVAL = Duration.ofMinutes(1);
+
+    /** A pool without connections for this long is disposed. It is created again if the node was only idle. */
+    private static final Duration POOL_INACTIVITY = Duration.ofMinutes(5);
+
+    /** Timeout for closing all connections. */
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+
+    private final GatewaySettings settings;
+    private final ConnectionProvider retryablePool;
+    private final ConnectionProvider nonRetryablePool;
+    private final AddressResolverGroup<?> resolvers;
+
+    /** One instance, because its identity is part of the key by which a pool finds connections. */
+    private final ChannelPipelineConfigurer initializer;
+
+    private volatile boolean running;
+
+    ConnectionPool(GatewaySettings settings) {
+        this(
+                settings,
+                NameResolverProvider.builder()
+                        .cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL)
+                        .build()
+                        .newNameResolverGroup(HttpResources.get(), LoopResources.DEFAULT_NATIVE));
+    }
+
+    /** @param resolvers resolves the host names of nodes, and is closed by {@link #stop} */
+    ConnectionPool(GatewaySettings settings, AddressResolverGroup<?> resolvers) {
+        this.resolvers = resolvers;
+        this.initializer = (observer, channel, node) -> {
+            PooledConnectionCodec.install(channel.pipeline(), settings.limits());
+            AddressWatcher.watch(channel, node, resolvers);
+        };
+        Duration maxIdle = settings.upstream().maxIdle();
+        this.settings = settings;
+        this.retryablePool = pool("nodes", maxIdle);
+        this.nonRetryablePool =
+                pool("nodes-non-retryable", maxIdle.compareTo(SHORT_MAX_IDLE) < 0 ? maxIdle : SHORT_MAX_IDLE);
+    }
+
+    private ConnectionProvider pool(String name, Duration maxIdle) {
+        GatewaySettings.Upstream upstream = settings.upstream();
+        return ConnectionProvider.builder(name)
+                .maxConnections(upstream.maxConnections())
+                .pendingAcquireMaxCount(upstream.maxWaiting())
+                .pendingAcquireTimeout(upstream.maxWait())
+                // The default predicate of HTTP/2 pools ignores whether a connection is persistent.
+                .evictionPredicate((connection, usage) -> !connection.channel().isActive()
+                        || !connection.isPersistent()
+                        || usage.idleTime() >= maxIdle.toMillis())
+                .evictInBackground(maxIdle)
+                .disposeInactivePoolsInBackground(POOL_CLEANUP_INTERVAL, POOL_INACTIVITY)
+                .lifo()
+                .build();
+    }
+
+    /** Returns the client for requests that can be retried. */
+    HttpClient forRetryable() {
+        return pooledClient(retryablePool);
+    }
+
+    /** Returns the client for requests that cannot be retried. */
+    HttpClient forNonRetryable() {
+        return pooledClient(nonRetryablePool);
+    }
+
+    /** Returns a client that opens a connection for each request. */
+    HttpClient unpooled() {
+        return client(ConnectionProvider.newConnection());
+    }
+
+    /** Returns a client that keeps its connections in the given pool. */
+    HttpClient pooledClient(ConnectionProvider connections) {
+        return client(connections).doOnChannelInit(initializer);
+    }
+
+    /** Disables the client's built-in retry, which could resend a POST that the node has already received. */
+    private HttpClient client(ConnectionProvider connections) {
+        DataPlaneLimits limits = settings.limits();
+        int connectMillis = Math.toIntExact(settings.upstream().connectTimeout().toMillis());
+        return HttpClient.create(connections)
+                .disableRetry(true)
+                .resolver(resolvers)
+                .doOnRequest(Attempt::onRequest)
+                .httpResponseDecoder(decoder -> DataPlane.withSizeLimits(decoder, limits))
+                .http2Settings(http2 -> http2.maxHeaderListSize(limits.headers().toBytes()))
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis)
+                // A failed write must not close the connection before an early response has been read.
+                .option(ChannelOption.AUTO_CLOSE, false)
+                .option(ChannelOption.TCP_NODELAY, true);
+    }
+
+    /** Stops after the data port, whose requests use the connections, and before the event loops. */
+    @Override
+    public int getPhase() {
+        return 1;
+    }
+
+    @Override
+    public void start() {
+        running = true;
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+        Mono.when(retryablePool.disposeLater(), nonRetryablePool.disposeLater()).block(SHUTDOWN_TIMEOUT);
+        resolvers.close();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+}

@@ -1,0 +1,42 @@
+package dev.holdfast.gateway.forwarding;
+
+import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.gateway.forwarding.RequestRejectedException.Reason;
+import dev.holdfast.gateway.ratelimit.ClientKeys;
+import dev.holdfast.gateway.ratelimit.ClientRateLimiter;
+import dev.holdfast.gateway.routing.RouteMatch;
+import dev.holdfast.gateway.stage.ForwardingChain;
+import dev.holdfast.gateway.stage.ForwardingStage;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.RateLimit;
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/** Rejects requests that exceed the route's per-client rate limit, before any other processing. */
+final class RateLimitStage implements ForwardingStage {
+
+    private final ClientRateLimiter limiter;
+    private final GatewayMeters meters;
+
+    RateLimitStage(ClientRateLimiter limiter, GatewayMeters meters) {
+        this.limiter = limiter;
+        this.meters = meters;
+    }
+
+    @Override
+    public Mono<Void> handle(ServerWebExchange exchange, RouteMatch match, ForwardingChain next) {
+        Optional<RateLimit> limit = match.route().rateLimit();
+        Duration wait = limit.isEmpty()
+                ? Duration.ZERO
+                : limiter.tryAcquire(match.route(), limit.get(), ClientKeys.of(exchange.getRequest(), limit.get()));
+        if (wait.isZero()) {
+            return next.forward(exchange, match);
+        }
+        ClusterId cluster = match.cluster().id();
+        meters.recordRejection(cluster, Reason.RATE.tag());
+        meters.recordRequest(cluster, RequestLifecycleFilter.REJECTED, 0);
+        return Mono.error(RequestRejectedException.rateLimited(wait));
+    }
+}

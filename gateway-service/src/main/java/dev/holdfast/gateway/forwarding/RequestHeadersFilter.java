@@ -1,0 +1,132 @@
+package dev.holdfast.gateway.forwarding;
+
+import dev.holdfast.gateway.client.ClientAddress;
+import dev.holdfast.gateway.client.ForwardedFor;
+import dev.holdfast.gateway.client.TrustedAddresses;
+import dev.holdfast.model.topology.NodeProtocol;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.netty.http.server.HttpServerRequest;
+
+/**
+ * Builds the request headers for nodes. Removes the headers that are meant for this gateway, and adds
+ * {@code X-Forwarded-For}, {@code -Proto}, {@code -Host}, {@code -Port} and {@code Forwarded}. Incoming values of those
+ * headers are dropped unless they come from a trusted proxy.
+ */
+final class RequestHeadersFilter implements HttpHeadersFilter {
+
+    private static final String X_FORWARDED_PREFIX = "x-forwarded-";
+
+    private static final String FOR = "X-Forwarded-For";
+
+    private static final String PROTO = "X-Forwarded-Proto";
+
+    private static final String HOST = "X-Forwarded-Host";
+
+    private static final String PORT = "X-Forwarded-Port";
+
+    private static final String FORWARDED = "Forwarded";
+
+    /** Headers that the gateway generates for every request. */
+    private static final Set<String> GENERATED = Set.of(
+            FOR.toLowerCase(Locale.ROOT),
+            PROTO.toLowerCase(Locale.ROOT),
+            HOST.toLowerCase(Locale.ROOT),
+            PORT.toLowerCase(Locale.ROOT),
+            FORWARDED.toLowerCase(Locale.ROOT));
+
+    private final TrustedAddresses trusted;
+
+    RequestHeadersFilter(TrustedAddresses trusted) {
+        this.trusted = trusted;
+    }
+
+    @Override
+    public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
+        ServerHttpRequest request = exchange.getRequest();
+        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
+        boolean fromTrustedProxy = ClientAddress.isFromTrustedProxy(request, trusted);
+        HopByHopHeaders hopByHopHeaders = HopByHopHeaders.of(headers.getOrEmpty(HttpHeaders.CONNECTION));
+        HttpHeaders upstream = new HttpHeaders();
+        headers.forEach((name, values) -> {
+            if (!hopByHopHeaders.contains(name) && !isDropped(name, fromTrustedProxy)) {
+                upstream.addAll(name, values);
+            }
+        });
+        // NodeClient adds it again if it waits for the node.
+        upstream.remove(HttpHeaders.EXPECT);
+        upstream.remove(ExplainHeadersFilter.REQUEST_HEADER);
+        ForwardedRequest forwarded = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
+        if (forwarded.protocol() == NodeProtocol.H2C) {
+            // gRPC servers require this header, and the gateway does accept trailers.
+            upstream.set(HttpHeaders.TE, "trailers");
+        }
+        addForwardedHeaders(
+                upstream, new ProxyHeaders(headers, fromTrustedProxy), request, received.connectionScheme());
+        return upstream;
+    }
+
+    /** Many servers treat {@code _} and {@code -} in header names as equivalent, so both forms are dropped. */
+    private static boolean isDropped(String name, boolean fromTrustedProxy) {
+        String normalized = name.toLowerCase(Locale.ROOT).replace('_', '-');
+        return GENERATED.contains(normalized)
+                || (!fromTrustedProxy && (normalized.startsWith(X_FORWARDED_PREFIX) || normalized.equals("x-real-ip")));
+    }
+
+    private void addForwardedHeaders(
+            HttpHeaders upstream, ProxyHeaders proxyHeaders, ServerHttpRequest request, String scheme) {
+        ForwardedFor chain = ClientAddress.proxyChain(request, trusted);
+        String proto = proxyHeaders.proto(scheme);
+        upstream.set(FOR, chain.toXForwardedFor());
+        upstream.set(PROTO, proto);
+        String host = proxyHeaders.host(request.getHeaders().getFirst(HttpHeaders.HOST));
+        if (host != null) {
+            upstream.set(HOST, host);
+            upstream.set(PORT, proxyHeaders.port(host, proto));
+            upstream.set(FORWARDED, chain.toForwarded(host, proto));
+        }
+    }
+
+    /**
+     * The original request as reported by a trusted proxy. Missing or untrusted values default to the received request.
+     */
+    private record ProxyHeaders(HttpHeaders headers, boolean fromTrustedProxy) {
+
+        private @Nullable String trustedValue(String name) {
+            String value = fromTrustedProxy ? headers.getFirst(name) : null;
+            return value == null ? null : value.split(",", 2)[0].strip();
+        }
+
+        String proto(String fallback) {
+            return switch (trustedValue(PROTO)) {
+                case "https" -> "https";
+                case "http" -> "http";
+                case null, default -> fallback;
+            };
+        }
+
+        @Nullable
+        String host(@Nullable String fallback) {
+            String reported = trustedValue(HOST);
+            return reported != null && RequestRules.isHost(reported) ? reported : fallback;
+        }
+
+        String port(String host, String proto) {
+            String reported = trustedValue(PORT);
+            if (reported != null && RequestRules.isPort(reported)) {
+                return reported;
+            }
+            int colon = host.indexOf(':', host.indexOf(']') + 1);
+            if (colon >= 0) {
+                return host.substring(colon + 1);
+            }
+            return proto.equals("https") ? "443" : "80";
+        }
+    }
+}

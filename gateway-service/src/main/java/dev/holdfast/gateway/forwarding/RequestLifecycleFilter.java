@@ -1,0 +1,115 @@
+package dev.holdfast.gateway.forwarding;
+
+import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.gateway.retry.AttemptFailure;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.cloud.gateway.filter.NettyWriteResponseFilter;
+import org.springframework.core.Ordered;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.SignalType;
+import reactor.netty.http.client.PrematureCloseException;
+
+/**
+ * Records the end of a request, including its response body and for any outcome, and removes it from the in-flight
+ * count.
+ */
+final class RequestLifecycleFilter implements GlobalFilter, Ordered {
+
+    /** The outcome tag of a request that was rejected by a limit. */
+    static final String REJECTED = "rejected";
+
+    private final AttemptRecorder recorder;
+    private final GatewayMeters meters;
+    private final LongSupplier nanoClock;
+
+    RequestLifecycleFilter(AttemptRecorder recorder, GatewayMeters meters, LongSupplier nanoClock) {
+        this.recorder = recorder;
+        this.meters = meters;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Wraps the filters that admit the request and write the response. */
+    @Override
+    public int getOrder() {
+        return NettyWriteResponseFilter.WRITE_RESPONSE_FILTER_ORDER - 2;
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+        ForwardedRequest request = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
+        return chain.filter(exchange)
+                .doOnError(RequestRejectedException.class, e -> onRejected(request, e))
+                .doOnError(PrematureCloseException.class, e -> onBodyFailed(request, AttemptFailure.RESET))
+                .doOnError(TimeoutException.class, e -> onBodyFailed(request, AttemptFailure.TIMED_OUT))
+                .doFinally(signal -> onEnded(request, signal));
+    }
+
+    private void onRejected(ForwardedRequest request, RequestRejectedException rejection) {
+        request.markRejected();
+        meters.recordRejection(request.cluster().id(), rejection.reason().tag());
+    }
+
+    /** Records that the node closed the connection or timed out within the body, when a retry is no longer possible. */
+    private void onBodyFailed(ForwardedRequest request, AttemptFailure failure) {
+        Attempt attempt = request.currentAttempt();
+        if (attempt != null && request.hasResponse()) {
+            recorder.recordBodyFailure(request, attempt, failure);
+        }
+    }
+
+    private void onEnded(ForwardedRequest request, SignalType signal) {
+        Attempt last = request.currentAttempt();
+        if (last != null) {
+            if (signal == SignalType.ON_COMPLETE) {
+                last.end();
+            } else {
+                if (signal == SignalType.CANCEL && !request.hasResponse()) {
+                    recorder.recordClientDisconnect(request, last);
+                }
+                last.abandon();
+            }
+        }
+        if (!request.isForClient()) {
+            return;
+        }
+        long nanos = nanoClock.getAsLong() - request.startedAt();
+        if (last != null && request.hasResponse()) {
+            meters.recordRequest(request.cluster().id(), last.node().target().id(), outcome(request, signal), nanos);
+        } else {
+            meters.recordRequest(request.cluster().id(), outcomeWithoutResponse(request, signal), nanos);
+        }
+    }
+
+    private static String outcomeWithoutResponse(ForwardedRequest request, SignalType signal) {
+        if (signal == SignalType.CANCEL) {
+            return "cancelled";
+        }
+        return request.isRejected() ? REJECTED : "no-response";
+    }
+
+    private static String outcome(ForwardedRequest request, SignalType signal) {
+        if (signal == SignalType.CANCEL) {
+            return "cancelled";
+        }
+        if (signal == SignalType.ON_ERROR) {
+            return "broken";
+        }
+        Attempt attempt = request.currentAttempt();
+        HttpStatus.Series series = attempt == null
+                ? null
+                : HttpStatus.Series.resolve(attempt.status().value());
+        return switch (series) {
+            case null -> "other";
+            case INFORMATIONAL -> "1xx";
+            case SUCCESSFUL -> "2xx";
+            case REDIRECTION -> "3xx";
+            case CLIENT_ERROR -> "4xx";
+            case SERVER_ERROR -> "5xx";
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package dev.holdfast.gateway.ratelimit;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
+import dev.holdfast.model.topology.RateLimit;
+import dev.holdfast.model.topology.Route;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/** Holds the rate limit buckets of all clients of this gateway. Thread-safe. */
+public final class ClientRateLimiter {
+
+    /** About 30 MB. With more clients within one refill period, some buckets are evicted and thus refill early. */
+    private static final int MAX_CLIENTS = 100_000;
+
+    private final Cache<Key, RateLimitBucket> buckets;
+    private final LongSupplier nanoClock;
+
+    /** Changing a limit changes the route, and therefore starts new buckets. */
+    private record Key(Route route, String client) {}
+
+    public ClientRateLimiter(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        this.buckets = Caffeine.newBuilder()
+                .maximumSize(MAX_CLIENTS)
+                .expireAfter(
+                        Expiry.<Key, RateLimitBucket>accessing((key, bucket) -> Duration.ofNanos(bucket.refillNanos())))
+                .ticker(nanoClock::getAsLong)
+                .executor(Runnable::run)
+                .build();
+    }
+
+    /** Acquires a permit for the client. Returns zero on success, or else the time until one is available. */
+    public Duration tryAcquire(Route route, RateLimit limit, String client) {
+        long now = nanoClock.getAsLong();
+        RateLimitBucket bucket = buckets.get(new Key(route, client), absent -> new RateLimitBucket(limit, now));
+        return Duration.ofNanos(bucket.tryAcquire(now));
+    }
+}

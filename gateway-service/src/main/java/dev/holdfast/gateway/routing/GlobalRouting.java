@@ -1,0 +1,161 @@
+package dev.holdfast.gateway.routing;
+
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Balancing;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.Retries;
+import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.topology.StickyCookie;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Derives the routing state of a global gateway, in which the regional gateways are the nodes of every cluster. Load
+ * balancing, retries and ejection then work as on any gateway, and separately per cluster, so that a cluster that fails
+ * everywhere does not eject gateways for other clusters.
+ */
+public final class GlobalRouting {
+
+    private GlobalRouting() {}
+
+    /**
+     * Replaces the nodes of each cluster that has routes with the nodes of {@code gateways}. The balancing and ejection
+     * settings of {@code gateways} apply.
+     */
+    public static ClusterState substituteRegionalGateways(ClusterState state, ClusterId gateways) {
+        Optional<ClusterSnapshot> known = Optional.ofNullable(state.clusters().get(gateways));
+        Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(state.clusters());
+        clusters.replaceAll((id, clusterSnapshot) -> {
+            if (clusterSnapshot.cluster().settings().routes().isEmpty()) {
+                return clusterSnapshot;
+            }
+            // Routes to the gateway cluster itself would cause a loop.
+            return id.equals(gateways)
+                    ? withRoutes(clusterSnapshot, List.of())
+                    : known.map(regional -> viaGateways(regional, clusterSnapshot))
+                            .orElseGet(() -> clusterSnapshot.withNodes(List.of()));
+        });
+        return new ClusterState(state.revision(), state.regions(), clusters, state.globalPause(), state.off());
+    }
+
+    private static ClusterSnapshot withRoutes(ClusterSnapshot clusterSnapshot, List<Route> routes) {
+        Cluster cluster = clusterSnapshot.cluster();
+        return withCluster(
+                new Cluster(
+                        cluster.id(),
+                        cluster.settings().toBuilder().routes(routes).build(),
+                        cluster.version()),
+                clusterSnapshot);
+    }
+
+    private static ClusterSnapshot withCluster(Cluster cluster, ClusterSnapshot clusterSnapshot) {
+        return new ClusterSnapshot(
+                cluster,
+                clusterSnapshot.nodes(),
+                clusterSnapshot.health(),
+                clusterSnapshot.primary(),
+                clusterSnapshot.spares(),
+                clusterSnapshot.traffic(),
+                clusterSnapshot.off());
+    }
+
+    /** Returns the cluster with its eligible regional gateways as nodes. */
+    private static ClusterSnapshot viaGateways(ClusterSnapshot gateways, ClusterSnapshot clusterSnapshot) {
+        // Omit the version, so that unrelated changes to the cluster do not invalidate its routing state.
+        Cluster cluster = new Cluster(
+                clusterSnapshot.cluster().id(),
+                settings(gateways.cluster().settings(), clusterSnapshot.cluster()),
+                Revision.NONE);
+        return withCluster(cluster, gateways.withNodes(eligibleGateways(clusterSnapshot, gateways)));
+    }
+
+    /**
+     * Returns the gateways of the regions that are on and have a gateway in service, preferring regions where the
+     * cluster has serving nodes. If no region has a gateway in service, returns all gateways that are on, because one
+     * may still respond.
+     */
+    private static List<Node> eligibleGateways(ClusterSnapshot clusterSnapshot, ClusterSnapshot gateways) {
+        List<Node> enabled = gateways.nodes().stream()
+                .filter(gateway -> !gateways.isInDisabledRegion(gateway)
+                        && !clusterSnapshot.off().contains(gateway.region()))
+                .toList();
+        Set<RegionId> withGateway = regions(enabled, gateways::takesTraffic);
+        Set<RegionId> serving = new HashSet<>(regions(clusterSnapshot.nodes(), clusterSnapshot::takesTraffic));
+        serving.retainAll(withGateway);
+        Set<RegionId> chosen = serving.isEmpty() ? withGateway : serving;
+        return chosen.isEmpty()
+                ? enabled
+                : enabled.stream()
+                        .filter(gateway -> chosen.contains(gateway.region()))
+                        .toList();
+    }
+
+    private static Set<RegionId> regions(List<Node> nodes, Predicate<Node> predicate) {
+        return nodes.stream().filter(predicate).map(Node::region).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Omits label selection and rate limits, which the regional gateways apply. */
+    private static ClusterSettings settings(ClusterSettings gateways, Cluster upstream) {
+        ClusterSettings cluster = upstream.settings();
+        return gateways.toBuilder()
+                .balancing(balancing(gateways.balancing(), upstream.id()))
+                .routes(cluster.routes().stream()
+                        .map(route -> new Route(
+                                route.host(), route.pathPrefix(), Map.of(), route.priority(), Optional.empty()))
+                        .toList())
+                .protocol(gatewayProtocol(cluster.protocol()))
+                .retries(globalRetries(cluster.retries()))
+                .build();
+    }
+
+    /** Uses a separate sticky cookie for each cluster, because clusters may share a host name. */
+    private static Balancing balancing(Balancing gateways, ClusterId cluster) {
+        return new Balancing(
+                gateways.policy(),
+                gateways.hashKey(),
+                gateways.panicThreshold(),
+                gateways.preferZone(),
+                gateways.slowStart(),
+                gateways.stickyCookie()
+                        .map(cookie ->
+                                new StickyCookie(cookie.name() + "-" + cluster, cookie.maxAge(), cookie.scope())),
+                gateways.regions());
+    }
+
+    /** The regional gateways handle TLS to the nodes. */
+    private static NodeProtocol gatewayProtocol(NodeProtocol nodes) {
+        return switch (nodes) {
+            case HTTP1, HTTPS -> NodeProtocol.HTTP1;
+            case H2C -> NodeProtocol.H2C;
+        };
+    }
+
+    /** Retries in another region only after the regional gateway has had time for all of its attempts. */
+    private static Retries globalRetries(Retries regional) {
+        Optional<Duration> allAttempts = regional.perTryTimeout()
+                .map(timeout -> Collections.min(
+                        List.of(timeout.multipliedBy(regional.maxAttempts()), regional.requestTimeout())));
+        return new Retries(
+                regional.maxAttempts(),
+                allAttempts,
+                regional.hedge(),
+                regional.requestTimeout(),
+                regional.budgetPercent(),
+                regional.budgetMinimumPerSecond());
+    }
+}

@@ -1,0 +1,38 @@
+package dev.holdfast.gateway.balancing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.holdfast.gateway.routing.Locality;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.ZoneId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+
+class ZoneAwareRoutingTest {
+
+    @Property(tries = 1000)
+    void distributesByCapacityWithMinimalCrossZoneTraffic(
+            @ForAll @Size(min = 1, max = 6) List<@IntRange(min = 1, max = 1000) Integer> weights) {
+        Map<Locality, Double> capacity = new LinkedHashMap<>();
+        for (int i = 0; i < weights.size(); i++) {
+            capacity.put(new Locality(new RegionId("r"), new ZoneId("z" + i)), (double) weights.get(i));
+        }
+        double sum = weights.stream().mapToInt(Integer::intValue).sum();
+        double fromEach = 1.0 / capacity.size();
+        Map<Locality, Double> received = new HashMap<>();
+        capacity.forEach((local, zoneCapacity) -> {
+            Map<Locality, Double> shares = ZoneAwareRouting.shares(capacity, local);
+            assertThat(shares.get(local)).isCloseTo(Math.min(1, zoneCapacity / sum / fromEach), within(1e-9));
+            shares.forEach((locality, share) -> received.merge(locality, share * fromEach, Double::sum));
+        });
+        capacity.forEach((locality, zoneCapacity) ->
+                assertThat(received.get(locality)).isCloseTo(zoneCapacity / sum, within(1e-9)));
+    }
+}

@@ -1,0 +1,51 @@
+package dev.holdfast.gateway.control;
+
+import dev.holdfast.api.GatewayNodeView;
+import dev.holdfast.api.GatewayTrafficView;
+import dev.holdfast.api.NodeTrafficView;
+import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Node activity that is set by the test. By default, a node accepts traffic and has no in-flight requests. */
+public final class FakeNodeActivity implements NodeActivity {
+
+    private final Map<NodeId, GatewayNodeView> views = new ConcurrentHashMap<>();
+
+    public void setNodeState(String node, boolean takesTraffic, int outstanding, Optional<Instant> ejectedUntil) {
+        NodeId id = new NodeId(node);
+        views.put(id, new GatewayNodeView(id, tableRevision(), true, takesTraffic, outstanding, ejectedUntil));
+    }
+
+    @Override
+    public Revision tableRevision() {
+        return new Revision(7);
+    }
+
+    @Override
+    public GatewayNodeView nodeView(NodeId node) {
+        return views.getOrDefault(node, new GatewayNodeView(node, tableRevision(), true, true, 0, Optional.empty()));
+    }
+
+    @Override
+    public List<NodeTrafficView> trafficByNode(ClusterId cluster) {
+        return List.of();
+    }
+
+    @Override
+    public List<GatewayTrafficView.Forwarded> trafficByRegion() {
+        return List.of();
+    }
+
+    @Override
+    public Optional<ObservedFailure> lastFailure(NodeId node) {
+        return Optional.empty();
+    }
+}

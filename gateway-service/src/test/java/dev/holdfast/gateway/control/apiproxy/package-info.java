@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.gateway.control.apiproxy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.gateway.control.frontdoor;
-
-import org.jspecify.annotations.NullMarked;

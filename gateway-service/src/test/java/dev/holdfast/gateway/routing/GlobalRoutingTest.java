@@ -1,0 +1,202 @@
+package dev.holdfast.gateway.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.routing.DisabledRegions;
+import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Balancing;
+import dev.holdfast.model.topology.BalancingPolicy;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Ejection;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.model.topology.Priority;
+import dev.holdfast.model.topology.RateLimit;
+import dev.holdfast.model.topology.Retries;
+import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.topology.StickyCookie;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GlobalRoutingTest {
+
+    private static final ClusterId GATEWAYS = new ClusterId("gateways");
+
+    private static final ClusterId SHOP = new ClusterId("shop");
+
+    /** Each name starts with the region. */
+    private static final List<String> ALL_GATEWAYS = List.of("eu-g1", "eu-g2", "us-g1");
+
+    private static final List<String> SHOP_NODES = List.of("eu-s1", "us-s1");
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',                        '',          eu-g1 eu-g2 us-g1",
+        // A region is excluded only when all of its gateways are down.
+        "eu-g1,                     '',          eu-g1 eu-g2 us-g1",
+        "eu-g1 eu-g2,               '',          us-g1",
+        "us-g1,                     '',          eu-g1 eu-g2",
+        // If all gateways are down, all are used, because one may still respond.
+        "eu-g1 eu-g2 us-g1,         '',          eu-g1 eu-g2 us-g1",
+        // A routing control excludes a region if it covers the region, the cluster or the gateways.
+        "'',                        eu,          us-g1",
+        "'',                        eu/shop,     us-g1",
+        "'',                        eu/gateways, us-g1",
+        "'',                        eu/orders,   eu-g1 eu-g2 us-g1",
+        "us-g1,                     eu,          us-g1",
+        "'',                        eu us/shop,  ''",
+        // Requests go to regions with healthy nodes, unless all gateways there are down.
+        "eu-s1,                     '',          us-g1",
+        "us-s1,                     '',          eu-g1 eu-g2",
+        "eu-s1 us-s1,               '',          eu-g1 eu-g2 us-g1",
+        "eu-s1 us-g1,               '',          eu-g1 eu-g2",
+    })
+    void routesToGatewaysOfRegionsThatCanServeCluster(String down, String off, String expected) {
+        RoutingTable table = table(Set.of(down.split(" ", -1)), words(off));
+        assertThat(serving(table, SHOP)).containsExactlyElementsOf(words(expected));
+    }
+
+    @Test
+    void keepsFailedGatewayInTableAsUnhealthy() {
+        RoutedCluster shop =
+                Objects.requireNonNull(table(Set.of("eu-g1"), List.of()).cluster(SHOP));
+        assertThat(shop.serving()).filteredOn(Target::healthy).hasSize(2);
+    }
+
+    @Test
+    void delegatesLabelsAndRateLimitsToRegionalGateways() {
+        ClusterSettings shop = throughGateways(shopSettings());
+        assertThat(shop.routes())
+                .containsExactly(new Route("shop.example", "/", Map.of(), Priority.HIGH, Optional.empty()));
+        assertThat(shop.retries())
+                .as("the per-try timeout covers all three regional attempts")
+                .isEqualTo(new Retries(3, Optional.of(Duration.ofSeconds(6)), true, Duration.ofSeconds(30), 20, 3));
+        assertThat(shop.ejection()).isEqualTo(gatewaySettings().ejection());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HTTP1, HTTP1", "HTTPS, HTTP1", "H2C, H2C"})
+    void connectsToRegionalGatewaysWithoutTls(NodeProtocol toNodes, NodeProtocol toGateways) {
+        ClusterSettings declared = shopSettings().toBuilder().protocol(toNodes).build();
+        assertThat(throughGateways(declared).protocol()).isEqualTo(toGateways);
+    }
+
+    @Test
+    void usesSeparateStickyCookiePerCluster() {
+        assertThat(throughGateways(shopSettings()).balancing().stickyCookie())
+                .contains(new StickyCookie("region-shop", Optional.empty(), StickyCookie.Scope.REGION));
+    }
+
+    /** Returns the settings of the shop cluster as seen by a global gateway. */
+    private static ClusterSettings throughGateways(ClusterSettings shop) {
+        ClusterState state = GlobalRouting.substituteRegionalGateways(state(shop, Set.of(), List.of()), GATEWAYS);
+        return Objects.requireNonNull(state.clusters().get(SHOP)).cluster().settings();
+    }
+
+    @Test
+    void keepsGatewaysInOwnClusterWithoutRoutes() {
+        RoutingTable table = table(Set.of(), List.of());
+        assertThat(Objects.requireNonNull(table.clusterOf(new NodeId("eu-g1"))).id())
+                .isEqualTo(GATEWAYS);
+        assertThat(table.clusterOf(new NodeId("eu-s1"))).isNull();
+        assertThat(table.match("gateways.example", "/")).isNull();
+        assertThat(Objects.requireNonNull(table.match("shop.example", "/a"))
+                        .cluster()
+                        .id())
+                .isEqualTo(SHOP);
+    }
+
+    @Test
+    void hasNoTargetsUntilGatewayClusterIsDeclared() {
+        ClusterState state =
+                GlobalRouting.substituteRegionalGateways(state(Set.of(), List.of()), new ClusterId("not-yet"));
+        assertThat(serving(RoutingTable.of(state, RoutingTable.EMPTY), SHOP)).isEmpty();
+    }
+
+    private static List<String> words(String text) {
+        return Stream.of(text.split(" ", -1)).filter(word -> !word.isEmpty()).toList();
+    }
+
+    private static List<String> serving(RoutingTable table, ClusterId cluster) {
+        return Objects.requireNonNull(table.cluster(cluster)).serving().stream()
+                .map(target -> target.id().value())
+                .toList();
+    }
+
+    private static RoutingTable table(Set<String> down, List<String> off) {
+        return RoutingTable.of(
+                GlobalRouting.substituteRegionalGateways(state(down, off), GATEWAYS), RoutingTable.EMPTY);
+    }
+
+    private static ClusterState state(Set<String> down, List<String> off) {
+        return state(shopSettings(), down, off);
+    }
+
+    private static ClusterState state(ClusterSettings shop, Set<String> down, List<String> off) {
+        Map<ClusterId, ClusterState.ClusterSnapshot> clusters = new HashMap<>();
+        clusters.put(GATEWAYS, members(GATEWAYS, gatewaySettings(), ALL_GATEWAYS, down));
+        clusters.put(SHOP, members(SHOP, shop, SHOP_NODES, down));
+        return new ClusterState(
+                new Revision(1),
+                List.of(),
+                clusters,
+                Optional.empty(),
+                DisabledRegions.ofAll(off.stream().map(RoutingControlId::new).toList()));
+    }
+
+    private static ClusterState.ClusterSnapshot members(
+            ClusterId id, ClusterSettings settings, List<String> names, Set<String> down) {
+        List<Node> nodes = names.stream()
+                .map(name -> StoreFixtures.node(name, id.value(), name.substring(0, 2), "a")
+                        .withSynchronizedIn(Optional.of(0L)))
+                .toList();
+        Map<NodeId, NodeHealth> health = nodes.stream()
+                .map(node ->
+                        TestClusters.health(node.id(), !down.contains(node.id().value())))
+                .collect(Collectors.toMap(NodeHealth::node, verdict -> verdict));
+        return new ClusterState.ClusterSnapshot(
+                new Cluster(id, settings, new Revision(1)), nodes, health, Optional.empty());
+    }
+
+    private static ClusterSettings gatewaySettings() {
+        StickyCookie cookie = new StickyCookie("region", Optional.empty(), StickyCookie.Scope.REGION);
+        return TestClusters.settings(
+                new Balancing(
+                        BalancingPolicy.WEIGHTED_ROUND_ROBIN,
+                        Optional.empty(),
+                        50,
+                        false,
+                        Duration.ZERO,
+                        Optional.of(cookie)),
+                new Ejection(7, Duration.ofSeconds(1), Duration.ofSeconds(2), 50),
+                new Route("gateways.example", "/"));
+    }
+
+    private static ClusterSettings shopSettings() {
+        RateLimit limit = new RateLimit(1, Duration.ofSeconds(1), 1, Optional.empty());
+        return TestClusters.settings(
+                        Balancing.DEFAULT,
+                        Ejection.DEFAULT,
+                        new Route("shop.example", "/", Map.of("version", "v2"), Priority.HIGH, Optional.of(limit)))
+                .toBuilder()
+                .retries(new Retries(3, Optional.of(Duration.ofSeconds(2)), true, Duration.ofSeconds(30), 20, 3))
+                .build();
+    }
+}

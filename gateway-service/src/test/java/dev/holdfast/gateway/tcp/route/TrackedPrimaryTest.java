@@ -1,0 +1,73 @@
+package dev.holdfast.gateway.tcp.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.PrimaryRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Test;
+
+class TrackedPrimaryTest {
+
+    private static PrimaryRecord record(long epoch, long step, String primary) {
+        return PostgresClusterBuilder.record(
+                new FencingToken(epoch, step), primary, FailoverPhase.STEADY, true, Set.of());
+    }
+
+    private static TrackedPrimary tracking(PrimaryRecord record) {
+        return TrackedPrimary.NONE.next(PostgresClusterBuilder.stored(record));
+    }
+
+    @Test
+    void acceptsNewerEpochOrStep() {
+        TrackedPrimary first = tracking(record(3, 30, "n1"));
+        assertThat(first.next(PostgresClusterBuilder.stored(record(4, 31, "n2")))
+                        .record())
+                .contains(record(4, 31, "n2"));
+        assertThat(first.next(PostgresClusterBuilder.stored(record(3, 31, "n1")))
+                        .record())
+                .contains(record(3, 31, "n1"));
+    }
+
+    @Test
+    void ignoresOlderRecordAfterStoreRollback() {
+        TrackedPrimary tracked = tracking(record(3, 30, "n1"));
+        assertThat(tracked.next(PostgresClusterBuilder.stored(record(2, 29, "n2"))))
+                .isEqualTo(tracked);
+        assertThat(tracked.next(PostgresClusterBuilder.stored(record(3, 29, "n2"))))
+                .isEqualTo(tracked);
+        assertThat(tracked.isAheadOf(PostgresClusterBuilder.stored(record(2, 29, "n2"))))
+                .isTrue();
+        assertThat(tracked.isAheadOf(PostgresClusterBuilder.stored(record(3, 30, "n1"))))
+                .isFalse();
+    }
+
+    @Test
+    void resetsWhenClusterIsDeclaredAgain() {
+        TrackedPrimary tracked = tracking(record(9, 90, "n1"));
+        assertThat(tracked.next(Optional.empty())
+                        .next(PostgresClusterBuilder.stored(record(1, 1, "n2")))
+                        .record())
+                .contains(record(1, 1, "n2"));
+    }
+
+    @Property(tries = 300)
+    void epochNeverDecreasesWhilePrimaryExists(
+            @ForAll @Size(min = 1, max = 20) List<@IntRange(min = 1, max = 6) Integer> epochs,
+            @ForAll @IntRange(max = 3) int steps) {
+        TrackedPrimary tracked = TrackedPrimary.NONE;
+        long highest = 0;
+        for (int epoch : epochs) {
+            tracked = tracked.next(PostgresClusterBuilder.stored(record(epoch, epoch + steps, "n" + epoch)));
+            highest = Math.max(highest, epoch);
+            assertThat(tracked.record().orElseThrow().fencingToken().epoch()).isEqualTo(highest);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.holdfast.health.evidence;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.StateView;
+
+/** Looks up the node that a request names, and fails the request if the node does not exist. */
+final class NodeLookup {
+
+    private NodeLookup() {}
+
+    static Node requireNode(StateView view, NodeId id) {
+        return view.node(id)
+                .orElseThrow(() -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Node " + id + " does not exist."));
+    }
+
+    static HealthCheck healthCheck(StateView view, Node node) {
+        return view.cluster(node.cluster())
+                .map(Cluster::settings)
+                .orElseThrow(() -> new IllegalStateException("node " + node.id() + " has no cluster"))
+                .check()
+                .forRegion(node.region());
+    }
+}

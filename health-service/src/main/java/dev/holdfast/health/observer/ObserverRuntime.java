@@ -1,0 +1,203 @@
+package dev.holdfast.health.observer;
+
+import dev.holdfast.health.dependency.DependencyEvaluator;
+import dev.holdfast.health.isolation.IsolationSettings;
+import dev.holdfast.health.probe.CheckTarget;
+import dev.holdfast.health.probe.ProbeMetrics;
+import dev.holdfast.health.probe.ProbeScheduler;
+import dev.holdfast.health.probe.Prober;
+import dev.holdfast.health.publication.OpinionPublisher;
+import dev.holdfast.health.publication.PublicationMetrics;
+import dev.holdfast.health.verdict.ObserverAssignment;
+import dev.holdfast.health.watch.OpinionListener;
+import dev.holdfast.health.watch.OpinionTracker;
+import dev.holdfast.health.watch.RestoredState;
+import dev.holdfast.model.health.Observer;
+import dev.holdfast.model.health.ObserverId;
+import dev.holdfast.model.health.Opinion;
+import dev.holdfast.model.health.ProbeResult;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.RegionId;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+
+/** A running observer. Checks the nodes in the topology, forms opinions, and publishes them. */
+final class ObserverRuntime implements OpinionListener, Disposable {
+
+    private final OpinionTracker tracker;
+    private final ProbeScheduler scheduler;
+    private final OpinionPublisher publisher;
+    private final HeartbeatLoop heartbeat;
+    private final ObserverId self;
+    private final Prober prober;
+    private final MultiGauge downNodes;
+    private List<Observer> observers = List.of();
+    private Map<NodeId, Revision> versions = Map.of();
+    private boolean hasTopology;
+    private volatile Map<NodeId, CheckTarget> targets = Map.of();
+
+    ObserverRuntime(
+            ObserverSettings self, IsolationSettings isolation, ObserverContext context, RestoredState restored) {
+        this.self = self.id();
+        this.prober = context.prober();
+        this.tracker = new OpinionTracker(self.id(), isolation, context.clock(), this, restored);
+        this.scheduler = new ProbeScheduler(
+                context.prober(),
+                tracker,
+                context.checkLoop(),
+                context.nanoClock(),
+                context.clock(),
+                context.random(),
+                new ProbeMetrics(context.meters()));
+        this.publisher = new OpinionPublisher(
+                self.id(),
+                context.store(),
+                tracker,
+                context.publishing(),
+                context.clock(),
+                new PublicationMetrics(context.meters()),
+                restored);
+        this.heartbeat =
+                new HeartbeatLoop(self, context.registry(), publisher, this::updateObservers, context.heartbeats());
+        this.downNodes = MultiGauge.builder("holdfast.health.down")
+                .description("Nodes in a region that this observer considers DOWN")
+                .register(context.meters());
+        registerGauges(context.meters());
+    }
+
+    void start() {
+        scheduler.start();
+        heartbeat.start();
+    }
+
+    /** Starts checking the nodes in this state that are assigned to this observer. Called in revision order. */
+    synchronized void applyState(ClusterState state) {
+        tracker.setDependencies(DependencyEvaluator.evaluate(state));
+        targets = CheckTarget.allIn(state);
+        hasTopology = true;
+        scheduler.setTargets(assignedTargets());
+        Map<NodeId, Revision> latest = nodes(state).collect(Collectors.toUnmodifiableMap(Node::id, Node::version));
+        // If a node is deleted and redeclared between two reads of the feed, only its version shows it. The store has
+        // then lost the published opinion, even if other observers have since produced a verdict.
+        publisher.onNodesRedeclared(latest.entrySet().stream()
+                .filter(node -> !node.getValue().equals(versions.get(node.getKey())))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet()));
+        versions = latest;
+        downNodes.register(
+                nodes(state)
+                        .map(Node::region)
+                        .distinct()
+                        .<MultiGauge.Row<?>>map(region -> MultiGauge.Row.of(
+                                Tags.of("region", region.value()), tracker, source -> countDown(source, state, region)))
+                        .toList(),
+                true);
+    }
+
+    private static Stream<Node> nodes(ClusterState state) {
+        return state.clusters().values().stream().flatMap(snapshot -> snapshot.nodes().stream());
+    }
+
+    /** Counts when the metric is read, rather than on every state change. */
+    private static long countDown(OpinionTracker tracker, ClusterState state, RegionId region) {
+        return nodes(state)
+                .filter(node -> node.region().equals(region))
+                .filter(node -> tracker.currentOpinion(node.id())
+                        .filter(source -> source.is(Opinion.DOWN))
+                        .isPresent())
+                .count();
+    }
+
+    private synchronized void updateObservers(List<Observer> current) {
+        observers = current;
+        // The heartbeat may arrive before the topology, and an empty target list would withdraw all stored opinions.
+        if (hasTopology) {
+            scheduler.setTargets(assignedTargets());
+        }
+    }
+
+    private Map<NodeId, CheckTarget> assignedTargets() {
+        Predicate<NodeId> assigned = ObserverAssignment.assignedTo(self, observers);
+        return targets.entrySet().stream()
+                .filter(target -> assigned.test(target.getKey()))
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    boolean isKnownNode(NodeId node) {
+        return targets.containsKey(node);
+    }
+
+    /** Checks the node now, even if it is assigned only to other observers. Empty if the node is unknown. */
+    Mono<ProbeResult> checkNow(NodeId node) {
+        return scheduler
+                .checkNow(node)
+                .switchIfEmpty(Mono.justOrEmpty(targets.get(node)).flatMap(prober::probeOnNewConnection));
+    }
+
+    OpinionTracker tracker() {
+        return tracker;
+    }
+
+    ProbeScheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public void opinionChanged(NodeId node) {
+        publisher.opinionChanged(node);
+    }
+
+    @Override
+    public void isolationChanged() {
+        publisher.isolationChanged();
+    }
+
+    @Override
+    public void requestUrgentChecks(Set<NodeId> nodes) {
+        scheduler.checkUrgently(nodes);
+    }
+
+    @Override
+    public void requestRechecks(Set<NodeId> nodes) {
+        scheduler.hint(nodes);
+    }
+
+    @Override
+    public void dispose() {
+        heartbeat.dispose();
+        scheduler.dispose();
+        publisher.dispose();
+    }
+
+    private void registerGauges(MeterRegistry meters) {
+        for (Opinion opinion : Opinion.values()) {
+            Gauge.builder("holdfast.health.opinions", tracker, source -> source.count(opinion))
+                    .description("Nodes by this observer's opinion")
+                    .tag("opinion", opinion.name().toLowerCase(Locale.ROOT))
+                    .register(meters);
+        }
+        Gauge.builder(
+                        "holdfast.health.isolated",
+                        tracker,
+                        source -> source.isolation().isolated() ? 1 : 0)
+                .description("Whether this observer considers itself isolated")
+                .register(meters);
+        Gauge.builder("holdfast.health.publish.backlog", publisher, OpinionPublisher::backlog)
+                .description("Nodes whose opinion is waiting to be published")
+                .register(meters);
+    }
+}

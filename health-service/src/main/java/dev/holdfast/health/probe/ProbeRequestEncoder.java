@@ -1,0 +1,49 @@
+package dev.holdfast.health.probe;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.holdfast.model.topology.CheckType;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.HttpCheck;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Encodes the HTTP/1.1 request of a check. */
+final class ProbeRequestEncoder {
+
+    private ProbeRequestEncoder() {}
+
+    /** Returns the complete request, which has no body. */
+    static byte[] encode(CheckTarget target) {
+        HealthCheck check = target.check();
+        HttpCheck http = check.http().orElse(HttpCheck.DEFAULT);
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.put("Host", check.serverName().orElseGet(() -> host(target)));
+        headers.put("User-Agent", "holdfast-health-check");
+        headers.put("Accept", "*/*");
+        headers.putAll(http.headers());
+        check.authorization().ifPresent(secret -> headers.put("Authorization", secret));
+        StringBuilder request = new StringBuilder()
+                .append(http.method())
+                .append(' ')
+                .append(path(check))
+                .append(" HTTP/1.1\r\n");
+        headers.forEach(
+                (name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
+        return request.append("\r\n").toString().getBytes(US_ASCII);
+    }
+
+    /** Omits the port if it is the scheme's default. */
+    private static String host(CheckTarget target) {
+        Endpoint address = target.checkAddress();
+        int defaultPort = target.check().type() == CheckType.HTTPS ? 443 : 80;
+        return address.port() == defaultPort ? address.urlHost() : address.toString();
+    }
+
+    /** Strips the fragment, which is not sent to servers. */
+    private static String path(HealthCheck check) {
+        int fragment = check.path().indexOf('#');
+        return fragment < 0 ? check.path() : check.path().substring(0, fragment);
+    }
+}

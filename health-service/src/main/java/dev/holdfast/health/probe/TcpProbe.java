@@ -1,0 +1,37 @@
+package dev.holdfast.health.probe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.holdfast.model.topology.TcpCheck;
+import java.util.Optional;
+import reactor.core.publisher.Mono;
+import reactor.netty.Connection;
+
+/** Connects over TCP or TLS, sends the declared text, and waits for the expected text. */
+final class TcpProbe implements ProtocolProbe {
+
+    private final SocketConnector connector;
+
+    TcpProbe(SocketConnector connector) {
+        this.connector = connector;
+    }
+
+    @Override
+    public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {
+        Optional<String> expected = target.check().tcp().flatMap(TcpCheck::expect);
+        if (expected.isEmpty()) {
+            return connector
+                    .connect(target, state)
+                    .doOnNext(Connection::dispose)
+                    .map(connection -> ProbeOutput.success("connected to " + target.checkAddress()));
+        }
+        byte[] request = target.check().tcp().flatMap(TcpCheck::send).orElse("").getBytes(UTF_8);
+        return connector.exchange(
+                target,
+                state,
+                request,
+                received -> new String(received, UTF_8).contains(expected.get())
+                        ? Optional.of(ProbeOutput.success("received " + ProbeOutput.quoted(received)))
+                        : Optional.empty());
+    }
+}

@@ -1,0 +1,42 @@
+package dev.holdfast.health.watch;
+
+import dev.holdfast.model.health.NodeOpinion;
+import dev.holdfast.model.health.Opinion;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An opinion of this observer, and the node address that it refers to.
+ *
+ * @param address the node's own address; the opinion does not apply to any other
+ */
+public record LocalOpinion(NodeOpinion opinion, Endpoint address) {
+
+    public NodeId node() {
+        return opinion.node();
+    }
+
+    public boolean is(Opinion kind) {
+        return opinion.opinion() == kind;
+    }
+
+    public boolean isDegraded() {
+        return opinion.degraded();
+    }
+
+    /** Returns when the node recently went DOWN, oldest first. */
+    public List<Instant> downTransitions() {
+        return opinion.falls();
+    }
+
+    /** Returns whether both have the same node, address, opinion and history. The evidence may differ. */
+    public boolean agreesWith(LocalOpinion other) {
+        return node().equals(other.node())
+                && is(other.opinion.opinion())
+                && isDegraded() == other.isDegraded()
+                && downTransitions().equals(other.downTransitions())
+                && address.equals(other.address);
+    }
+}

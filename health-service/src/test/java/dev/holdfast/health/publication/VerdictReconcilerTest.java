@@ -1,0 +1,30 @@
+package dev.holdfast.health.publication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.health.ObserverId;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class VerdictReconcilerTest {
+
+    private Instant now = StoreFixtures.SOME_TIME;
+    private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(() -> now);
+    private final VerdictReconciler reconciler = new VerdictReconciler(new ObserverId("health-1"), store);
+
+    @Test
+    void recordsObserverLossOnceAfterStoreClockMovesBackward() {
+        ObserverId lost = new ObserverId("health-2");
+        store.heartbeat(lost, "here", 3);
+        now = now.minus(Duration.ofMinutes(5));
+        VerdictReconciler.Plan plan = reconciler.plan();
+        assertThat(plan.lost()).containsExactly(lost);
+
+        assertThat(reconciler.execute(plan, 1)).isEmpty();
+
+        assertThat(reconciler.plan().lost()).isEmpty();
+    }
+}

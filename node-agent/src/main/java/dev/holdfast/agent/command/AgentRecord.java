@@ -1,0 +1,153 @@
+package dev.holdfast.agent.command;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The agent's durable state, which survives a crash.
+ *
+ * @param accepted the highest fencing token of all commands, including those that the node's state did not allow
+ * @param assignment empty until a command gives the node a role
+ * @param fenced why the server must not run, and since which epoch; empty if it may run
+ * @param leasedIn the epoch since which the server needs a lease to run as the primary; empty if it needs none
+ * @param last the last accepted command and its progress; empty before the first
+ */
+public record AgentRecord(
+        ClusterId cluster,
+        NodeId node,
+        FencingToken accepted,
+        Optional<RoleAssignment> assignment,
+        Optional<Fenced> fenced,
+        Optional<Long> leasedIn,
+        Optional<LastCommand> last) {
+
+    /** Lower than every issued token. */
+    static final FencingToken INITIAL_TOKEN = new FencingToken(0, 0);
+
+    @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field is passed as null.
+    public AgentRecord {
+        assignment = requireNonNullElse(assignment, Optional.empty());
+        fenced = requireNonNullElse(fenced, Optional.empty());
+        leasedIn = requireNonNullElse(leasedIn, Optional.empty());
+        last = requireNonNullElse(last, Optional.empty());
+    }
+
+    /** The reason why a server must remain stopped. */
+    public record Fenced(long epoch, String reason) {}
+
+    /** An accepted command and its progress. */
+    public record LastCommand(AgentCommand command, CommandResponse response) {}
+
+    public static AgentRecord empty(ClusterId cluster, NodeId node) {
+        return new AgentRecord(
+                cluster, node, INITIAL_TOKEN, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    boolean isDone(AgentCommand command) {
+        return last.filter(lastCommand -> lastCommand.command().equals(command))
+                .filter(lastCommand -> lastCommand.response().outcome() == CommandOutcome.DONE)
+                .isPresent();
+    }
+
+    /**
+     * Returns a copy with the command as the last one, in progress. A repeated command that was done remains done, and
+     * is checked again.
+     */
+    AgentRecord withAccepted(AgentCommand command, Optional<RoleAssignment> newAssignment, Optional<Fenced> newFenced) {
+        Optional<LastCommand> lastCommand = isDone(command)
+                ? last
+                : Optional.of(new LastCommand(
+                        command, CommandResponse.of(command, CommandOutcome.IN_PROGRESS, "in progress")));
+        return new AgentRecord(cluster, node, command.fencingToken(), newAssignment, newFenced, leasedIn, lastCommand);
+    }
+
+    /** Returns a copy with the fencing token of a command that repeats the running one. */
+    AgentRecord withFencingTokenOf(AgentCommand command) {
+        return isLast(command) ? this : withAccepted(command, assignment, fenced);
+    }
+
+    /** Returns a copy with the fencing token of a command that is not executed. */
+    AgentRecord withDeclined(AgentCommand command, Optional<CommandResponse> response) {
+        return new AgentRecord(
+                cluster,
+                node,
+                command.fencingToken(),
+                assignment,
+                fenced,
+                leasedIn,
+                response.map(declined -> new LastCommand(command, declined)).or(() -> last));
+    }
+
+    /** Returns a copy with the response to the last command. A response to an earlier command is ignored. */
+    AgentRecord withResponse(AgentCommand command, CommandResponse response) {
+        return isLast(command)
+                ? new AgentRecord(
+                        cluster,
+                        node,
+                        accepted,
+                        assignment,
+                        fenced,
+                        leasedIn,
+                        Optional.of(new LastCommand(command, response)))
+                : this;
+    }
+
+    boolean isLast(AgentCommand command) {
+        return last.filter(lastCommand -> lastCommand.command().equals(command)).isPresent();
+    }
+
+    AgentRecord withAssignment(RoleAssignment newAssignment) {
+        return new AgentRecord(cluster, node, accepted, Optional.of(newAssignment), fenced, leasedIn, last);
+    }
+
+    AgentRecord withFence(String reason) {
+        return new AgentRecord(
+                cluster, node, accepted, assignment, Optional.of(new Fenced(accepted.epoch(), reason)), leasedIn, last);
+    }
+
+    /** Returns a copy that requires a lease since the epoch, or requires none if the epoch is empty. */
+    AgentRecord leasedIn(Optional<Long> epoch) {
+        return new AgentRecord(cluster, node, accepted, assignment, fenced, epoch, last);
+    }
+
+    /** Returns whether the server needs a valid lease to run as the primary. */
+    public boolean needsLease() {
+        return leasedIn.isPresent() && (servesAsPrimary() || mayBePromoted());
+    }
+
+    /** Returns whether the given field of the assignment equals the epoch. */
+    boolean hasEpoch(long epoch, Function<RoleAssignment, Optional<Long>> field) {
+        return assignment.flatMap(field).filter(in -> in == epoch).isPresent();
+    }
+
+    public boolean servesAsPrimary() {
+        return assignment.filter(RoleAssignment::servesAsPrimary).isPresent();
+    }
+
+    public boolean mayBePromoted() {
+        return assignment.filter(RoleAssignment::mayBePromoted).isPresent();
+    }
+
+    /**
+     * Returns whether the node was prepared for promotion in the accepted epoch, and no promotion was requested since.
+     */
+    public boolean countsAsPrepared() {
+        return !mayBePromoted() && hasEpoch(accepted.epoch(), RoleAssignment::preparedIn);
+    }
+
+    /**
+     * Returns whether the node was verified as a detached standby in the accepted epoch, and no promotion was requested
+     * since.
+     */
+    public boolean countsAsDetached() {
+        return !mayBePromoted() && hasEpoch(accepted.epoch(), RoleAssignment::detachedIn);
+    }
+}

@@ -1,0 +1,359 @@
+package dev.holdfast.agent.command;
+
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.CommandOutcome;
+import dev.holdfast.api.agent.CommandResponse;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Executes commands. Each command is persisted before it is executed, and only one task runs at a time, including the
+ * agent's own background actions. A command that repeats the running one, possibly with a higher step, joins it. A
+ * command that is already satisfied succeeds after a check. Thread-safe.
+ */
+public final class CommandExecutor {
+
+    private static final Logger log = LoggerFactory.getLogger(CommandExecutor.class);
+
+    private final AgentRecordStore store;
+    private final CommandHandler handler;
+    private final Duration responseWait;
+    private final ThreadFactory threads;
+    private final Runnable onCompletion;
+    private volatile AgentRecord record;
+    private @Nullable Task running;
+
+    /**
+     * Loads the agent record.
+     *
+     * @param responseWait how long {@link #submit} blocks before it reports that the command is in progress
+     * @param onCompletion called after each task; must not block
+     */
+    public CommandExecutor(
+            AgentRecordStore store,
+            CommandHandler handler,
+            Duration responseWait,
+            ThreadFactory threads,
+            Runnable onCompletion)
+            throws IOException {
+        this.store = store;
+        this.handler = handler;
+        this.responseWait = responseWait;
+        this.threads = threads;
+        this.onCompletion = onCompletion;
+        this.record = store.load();
+    }
+
+    public AgentRecord record() {
+        return record;
+    }
+
+    public synchronized boolean isIdle() {
+        return running == null;
+    }
+
+    /** Returns whether the server is being stopped for a switchover. This is recorded as a fence from the start. */
+    public synchronized boolean isSteppingDown() {
+        return running != null
+                && running.command()
+                        .filter(command ->
+                                command.action().equals(new CommandAction.Fence(CommandAction.FenceMode.FAST)))
+                        .isPresent();
+    }
+
+    /**
+     * Executes the command unless it is already satisfied. The response contains no report.
+     *
+     * @throws ProblemException if the command is rejected, in which case nothing was done
+     */
+    public CommandResponse submit(AgentCommand command) throws InterruptedException {
+        Task task;
+        synchronized (this) {
+            Task current = running;
+            Optional<AgentCommand> currentCommand = Optional.ofNullable(current).flatMap(Task::command);
+            switch (CommandDecider.decide(record, currentCommand, command)) {
+                case CommandDecision.Rejected(var code, var reason) -> throw new ProblemException(code, reason);
+                case CommandDecision.Declined(var next, var reason) -> {
+                    persist(next, command);
+                    return CommandResponse.of(command, CommandOutcome.FAILED, reason);
+                }
+                case CommandDecision.Joined(var next) -> {
+                    persist(next, command);
+                    task = Objects.requireNonNull(current);
+                    task.command = Optional.of(command);
+                }
+                case CommandDecision.Immediate(var next) -> {
+                    return executeImmediately(command, next);
+                }
+                case CommandDecision.Accepted(var next) -> {
+                    if (!next.equals(record)) {
+                        log.info("Accepted command {}: {}", command.fencingToken(), command.action());
+                    }
+                    persist(next, command);
+                    task = startTask(Optional.of(command), () -> execute(command));
+                }
+            }
+        }
+        return task.awaitResult(responseWait)
+                .map(taskResult -> taskResult.toResponse(command))
+                .orElseGet(() -> CommandResponse.of(command, CommandOutcome.IN_PROGRESS, "in progress"));
+    }
+
+    /**
+     * Persists the command only after it has succeeded, so that a server never requires a lease that it has not
+     * acquired.
+     */
+    private CommandResponse executeImmediately(AgentCommand command, AgentRecord next) throws InterruptedException {
+        try {
+            CommandHandler.Result result = handler.execute(command, record);
+            persist(next, command);
+            return CommandResponse.of(command, CommandOutcome.DONE, result.detail());
+        } catch (PostgresException e) {
+            return CommandResponse.of(command, CommandOutcome.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Calls the action while no command can change the record. */
+    public synchronized void withRecordLocked(Consumer<AgentRecord> action) {
+        action.accept(record);
+    }
+
+    /** Resumes or fails the command that was in progress when the previous agent process was killed. */
+    public synchronized void resumeAfterRestart() {
+        record.last()
+                .filter(last -> last.response().outcome() == CommandOutcome.IN_PROGRESS)
+                .map(AgentRecord.LastCommand::command)
+                .ifPresent(command -> {
+                    if (CommandDecider.isResumedAfterRestart(command.action())) {
+                        log.info("Resuming command {}: {}", command.fencingToken(), command.action());
+                        startTask(Optional.of(command), () -> execute(command));
+                    } else {
+                        recordResult(
+                                TaskResult.of(
+                                        CommandOutcome.FAILED,
+                                        "the agent restarted during the command; resend the command if it is still needed"),
+                                command);
+                    }
+                });
+    }
+
+    /**
+     * Fences the server on the agent's own initiative. Unlike a command, this takes effect even if it cannot be
+     * persisted.
+     */
+    public synchronized void fenceSelf(String reason) {
+        if (record.fenced().isPresent() && !isSteppingDown()) {
+            return;
+        }
+        log.warn("Self-fencing at fencing token {}: {}", record.accepted(), reason);
+        saveBestEffort(record.withFence(reason));
+        startTask(Optional.empty(), () -> {
+            handler.fence();
+            return TaskResult.of(CommandOutcome.DONE, reason);
+        });
+    }
+
+    /** An action that the agent performs on its own initiative. */
+    @FunctionalInterface
+    public interface BackgroundAction {
+        void run(AgentRecord record) throws PostgresException, InterruptedException;
+    }
+
+    /**
+     * Starts the action unless a task is running, and returns whether it was started. Any command cancels the action.
+     */
+    public synchronized boolean runIfIdle(String description, BackgroundAction action) {
+        if (running != null) {
+            return false;
+        }
+        log.info("Starting background action: {}", description);
+        startTask(Optional.empty(), () -> {
+            try {
+                action.run(record);
+            } catch (PostgresException e) {
+                log.warn("{}: {}", description, e.getMessage());
+            }
+            return TaskResult.of(CommandOutcome.DONE, description);
+        });
+        return true;
+    }
+
+    private interface TaskBody {
+        TaskResult run() throws PostgresException, InterruptedException;
+    }
+
+    /** The outcome of a task. */
+    private record TaskResult(CommandOutcome outcome, CommandHandler.Result result) {
+
+        static TaskResult of(CommandOutcome outcome, String detail) {
+            return new TaskResult(outcome, new CommandHandler.Result(detail, Optional.empty(), Optional.empty()));
+        }
+
+        CommandResponse toResponse(AgentCommand command) {
+            return new CommandResponse(
+                    command.fencingToken(),
+                    outcome,
+                    result.detail(),
+                    result.retainedDirectory().map(Path::toString),
+                    Optional.empty());
+        }
+    }
+
+    /** A running command or background action. */
+    private static final class Task {
+
+        /** Empty for a background action. Replaced when the command is repeated with a higher fencing token. */
+        private volatile Optional<AgentCommand> command;
+
+        private final CompletableFuture<TaskResult> completion = new CompletableFuture<>();
+        private @Nullable Thread thread;
+
+        Task(Optional<AgentCommand> command) {
+            this.command = command;
+        }
+
+        Optional<AgentCommand> command() {
+            return command;
+        }
+
+        void cancel() {
+            if (thread != null) {
+                thread.interrupt();
+            }
+        }
+
+        Optional<TaskResult> awaitResult(Duration timeout) throws InterruptedException {
+            try {
+                return Optional.of(completion.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            } catch (TimeoutException e) {
+                return Optional.empty();
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("A task must not complete exceptionally", e);
+            }
+        }
+    }
+
+    private void persist(AgentRecord next, AgentCommand command) {
+        if (next.equals(record)) {
+            return;
+        }
+        try {
+            store.save(next);
+            record = next;
+        } catch (IOException e) {
+            log.error("Rejected command {}, because the agent record cannot be written", command.fencingToken(), e);
+            throw new ProblemException(
+                    ProblemCode.COMMAND_NOT_PERSISTED,
+                    "The command was not started, because the agent record cannot be written: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Updates the record even if it cannot be written. After a restart the older record applies, which is the more
+     * conservative one.
+     */
+    private void saveBestEffort(AgentRecord next) {
+        if (next.equals(record)) {
+            return;
+        }
+        record = next;
+        try {
+            store.save(next);
+        } catch (IOException e) {
+            log.error("Cannot write the agent record", e);
+        }
+    }
+
+    private Task startTask(Optional<AgentCommand> command, TaskBody body) {
+        Optional<Task> previous = Optional.ofNullable(running);
+        Task task = new Task(command);
+        running = task;
+        Thread thread = threads.newThread(() -> run(task, previous, body));
+        task.thread = thread;
+        previous.ifPresent(Task::cancel);
+        thread.start();
+        return task;
+    }
+
+    private void run(Task task, Optional<Task> previous, TaskBody body) {
+        TaskResult taskResult = TaskResult.of(CommandOutcome.FAILED, "the command was not started");
+        try {
+            previous.ifPresent(earlier -> earlier.completion.join());
+            taskResult = body.run();
+        } catch (PostgresException e) {
+            log.warn("{}", e.getMessage(), e);
+            taskResult = TaskResult.of(CommandOutcome.FAILED, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            taskResult = TaskResult.of(CommandOutcome.SUPERSEDED, "superseded by a later command");
+        } catch (RuntimeException e) {
+            log.error("Unexpected error while executing a task", e);
+            taskResult = TaskResult.of(CommandOutcome.FAILED, "unexpected error: " + e);
+        } finally {
+            complete(task, taskResult);
+        }
+    }
+
+    private synchronized void complete(Task task, TaskResult taskResult) {
+        task.command.ifPresent(command -> recordResult(taskResult, command));
+        if (running == task) {
+            running = null;
+        }
+        task.completion.complete(taskResult);
+        onCompletion.run();
+    }
+
+    /** Records the result. A command that was superseded after it completed no longer assigns a role. */
+    private void recordResult(TaskResult taskResult, AgentCommand command) {
+        if (!record.isLast(command)) {
+            return;
+        }
+        boolean done = taskResult.outcome() == CommandOutcome.DONE;
+        AgentRecord next = record;
+        if (!done || !record.isDone(command)) {
+            log.info(
+                    "Command {} finished: {}, {}",
+                    command.fencingToken(),
+                    taskResult.outcome(),
+                    taskResult.result().detail());
+            next = record.withResponse(command, taskResult.toResponse(command));
+        }
+        saveBestEffort(
+                done
+                        ? CommandDecider.recordAfterExecution(
+                                next, command, taskResult.result().runningRole())
+                        : next);
+    }
+
+    private TaskResult execute(AgentCommand command) throws PostgresException, InterruptedException {
+        AgentRecord current = record;
+        if (isSatisfied(command, current)) {
+            return TaskResult.of(CommandOutcome.DONE, "already satisfied");
+        }
+        return new TaskResult(CommandOutcome.DONE, handler.execute(command, current));
+    }
+
+    private boolean isSatisfied(AgentCommand command, AgentRecord current) throws InterruptedException {
+        try {
+            return handler.isSatisfied(command, current);
+        } catch (PostgresException e) {
+            log.debug("{}", e.getMessage());
+            return false; // If the state is unknown, execute the command.
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.holdfast.agent.command;
+
+import dev.holdfast.agent.lease.PrimaryLease;
+import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.PostgresEngine.ActionResult;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.ServerObservation;
+import dev.holdfast.api.agent.AgentCommand;
+import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.api.agent.PostgresRole;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.topology.Endpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Executes commands on the node's PostgreSQL server. */
+public final class PostgresCommandHandler implements CommandHandler {
+
+    private final PostgresEngine engine;
+    private final PrimaryLease lease;
+
+    public PostgresCommandHandler(PostgresEngine engine, PrimaryLease lease) {
+        this.engine = engine;
+        this.lease = lease;
+    }
+
+    @Override
+    public boolean isSatisfied(AgentCommand command, AgentRecord record) throws PostgresException {
+        long epoch = command.fencingToken().epoch();
+        return switch (command.action()) {
+            case CommandAction.Create _, CommandAction.Promote _ ->
+                record.hasEpoch(epoch, RoleAssignment::primarySince) && isRunningAs(PostgresRole.PRIMARY);
+            case CommandAction.Detach _ ->
+                !record.mayBePromoted()
+                        && record.assignment()
+                                .flatMap(RoleAssignment::detachedIn)
+                                .isPresent()
+                        && engine.isDetached();
+            case CommandAction.Prepare(var quorum) -> record.countsAsPrepared() && engine.isPrepared(quorum);
+            case CommandAction.Follow(var _, var address) -> !record.mayBePromoted() && engine.isFollowing(address);
+            case CommandAction.Reinitialize(var _, var address, var since) ->
+                isCloned(epoch, since) && engine.isFollowing(address);
+            case CommandAction.Fence _ -> engine.isFenced();
+            case CommandAction.Resume _ ->
+                record.assignment().isPresent()
+                        && !record.mayBePromoted()
+                        && isRunningAs(record.assignment().get().role())
+                        && (!record.servesAsPrimary()
+                                || engine.isConfiguredAsPrimary(
+                                        record.assignment().get().synchronous()))
+                        && !engine.areClientsBlocked();
+            case CommandAction.Synchronize(var quorum) -> record.servesAsPrimary() && engine.isQuorumInEffect(quorum);
+            case CommandAction.Verify _ -> record.isDone(command) && engine.hasLedgerRow(command.fencingToken());
+            case CommandAction.Configure(var parameters) -> engine.isConfigured(parameters);
+            case CommandAction.DropSlots(var names) ->
+                engine.observe().slots().stream().noneMatch(names::contains);
+            case CommandAction.Restart(var id) ->
+                engine.lastRestartId().filter(id::equals).isPresent()
+                        && record.assignment().isPresent()
+                        && isRunningAs(record.assignment().get().role())
+                        && !engine.areClientsBlocked();
+            case CommandAction.Lease _, CommandAction.Release _ -> false;
+        };
+    }
+
+    @Override
+    public Result execute(AgentCommand command, AgentRecord record) throws PostgresException, InterruptedException {
+        if (record.mayBePromoted() && cancelsPromotion(command.action())) {
+            engine.cancelPromotion();
+        }
+        return switch (command.action()) {
+            case CommandAction.Create _ -> primaryResult(engine.create());
+            case CommandAction.Detach(var quorum) -> standbyResult(engine.detach(quorum));
+            case CommandAction.Prepare(var quorum) ->
+                standbyResult(engine.prepare(
+                        quorum,
+                        record.assignment()
+                                .flatMap(RoleAssignment::upstream)
+                                .map(RoleAssignment.Upstream::address)
+                                .orElseThrow()));
+            case CommandAction.Promote(var quorum) -> {
+                requireLease(record);
+                yield primaryResult(engine.promote(quorum));
+            }
+            case CommandAction.Follow(var _, var address) ->
+                standbyResult(engine.follow(address, command.fencingToken()));
+            case CommandAction.Reinitialize(var _, var address, var since) ->
+                standbyResult(reinitialize(command.fencingToken(), address, since));
+            case CommandAction.Synchronize(var quorum) -> {
+                requireLease(record);
+                yield primaryResult(engine.applyQuorum(quorum));
+            }
+            case CommandAction.Verify _ -> primaryResult(engine.verify(command.fencingToken()));
+            case CommandAction.Resume(var minimumPosition) -> resume(record, minimumPosition);
+            case CommandAction.DropSlots(var names) -> primaryResult(engine.dropSlots(names));
+            case CommandAction.Configure(var parameters) -> {
+                ActionResult result = engine.configure(
+                        parameters,
+                        record.assignment().flatMap(RoleAssignment::upstream).map(RoleAssignment.Upstream::address));
+                yield new Result(result.detail(), result.retainedDirectory(), Optional.empty());
+            }
+            case CommandAction.Restart(var id) -> {
+                engine.stopForRestart(id);
+                yield resume(record, Optional.empty());
+            }
+            case CommandAction.Lease(var instance, var until) -> acquireLease(instance, until);
+            case CommandAction.Release _ -> releaseLease();
+            case CommandAction.Fence(var mode) -> {
+                ActionResult result = switch (mode) {
+                    case FAST -> engine.stepDown(record.leasedIn().map(_ -> lease.remaining()));
+                    case IMMEDIATE -> engine.fence(false);
+                };
+                yield new Result(result.detail(), result.retainedDirectory(), Optional.empty());
+            }
+        };
+    }
+
+    @Override
+    public void fence() throws PostgresException, InterruptedException {
+        engine.fence(true);
+    }
+
+    private static boolean cancelsPromotion(CommandAction action) {
+        return switch (action) {
+            case CommandAction.Detach _,
+                    CommandAction.Prepare _,
+                    CommandAction.Follow _,
+                    CommandAction.Reinitialize _ -> true;
+            case CommandAction.Create _,
+                    CommandAction.Promote _,
+                    CommandAction.Synchronize _,
+                    CommandAction.Verify _,
+                    CommandAction.Resume _,
+                    CommandAction.Restart _,
+                    CommandAction.Configure _,
+                    CommandAction.DropSlots _,
+                    CommandAction.Lease _,
+                    CommandAction.Release _,
+                    CommandAction.Fence _ -> false;
+        };
+    }
+
+    private ActionResult reinitialize(FencingToken token, Endpoint address, Optional<FencingToken> since)
+            throws PostgresException, InterruptedException {
+        return isCloned(token.epoch(), since) ? engine.follow(address, token) : engine.reinitialize(address, token);
+    }
+
+    /**
+     * Returns whether the data was cloned in this epoch and not before the request, so that it need not be cloned
+     * again.
+     */
+    private boolean isCloned(long epoch, Optional<FencingToken> since) throws PostgresException {
+        return engine.clonedBy()
+                .filter(by -> by.epoch() == epoch)
+                .filter(by -> since.filter(requestedAt -> by.compareTo(requestedAt) < 0)
+                        .isEmpty())
+                .isPresent();
+    }
+
+    /**
+     * Starts the server. The data directory determines the role if none was assigned, or if the outcome of a promotion
+     * is unknown.
+     */
+    private Result resume(AgentRecord record, Optional<WalPosition> minimumPosition)
+            throws PostgresException, InterruptedException {
+        boolean roleFromDataDirectory = record.assignment().isEmpty() || record.mayBePromoted();
+        boolean primary = roleFromDataDirectory ? engine.hasPrimaryData() : record.servesAsPrimary();
+        if (primary) {
+            requireLease(record);
+        }
+        return primary
+                ? primaryResult(
+                        engine.resumePrimary(record.assignment().flatMap(RoleAssignment::synchronous), minimumPosition))
+                : standbyResult(engine.resumeStandby(
+                        record.assignment().flatMap(RoleAssignment::upstream).map(RoleAssignment.Upstream::address)));
+    }
+
+    private void requireLease(AgentRecord record) throws PostgresException {
+        if (record.leasedIn().isPresent() && !lease.isValid()) {
+            throw new PostgresException("Cannot run as the primary without a valid lease");
+        }
+    }
+
+    private Result acquireLease(String instance, Duration until) throws PostgresException {
+        try {
+            lease.acquire(instance, until);
+            return new Result("lease valid until agent uptime " + until, Optional.empty(), Optional.empty());
+        } catch (IOException e) {
+            throw new PostgresException("Cannot acquire the lease: " + e.getMessage(), e);
+        }
+    }
+
+    /** The lease file is deleted later, when the record shows that no lease is required. */
+    private static Result releaseLease() {
+        return new Result("no lease is required", Optional.empty(), Optional.empty());
+    }
+
+    private boolean isRunningAs(PostgresRole role) throws PostgresException {
+        return engine.isRunning() && role(engine.observe()) == role;
+    }
+
+    private static PostgresRole role(ServerObservation observed) {
+        return observed.inRecovery() ? PostgresRole.STANDBY : PostgresRole.PRIMARY;
+    }
+
+    private static Result primaryResult(ActionResult result) {
+        return new Result(result.detail(), result.retainedDirectory(), Optional.of(PostgresRole.PRIMARY));
+    }
+
+    private static Result standbyResult(ActionResult result) {
+        return new Result(result.detail(), result.retainedDirectory(), Optional.of(PostgresRole.STANDBY));
+    }
+}

@@ -1,0 +1,267 @@
+package dev.holdfast.agent.control;
+
+import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.AgentRecord.LastCommand;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.command.CommandFailures;
+import dev.holdfast.agent.command.RoleAssignment;
+import dev.holdfast.agent.isolation.StandbyReplies;
+import dev.holdfast.agent.lease.PrimaryLease;
+import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.ServerObservation;
+import dev.holdfast.agent.supervision.NodeStatus;
+import dev.holdfast.agent.supervision.PauseDetector;
+import dev.holdfast.agent.supervision.PostgresSupervisor;
+import dev.holdfast.agent.supervision.StorageProbe;
+import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.agent.PostgresRole;
+import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.api.agent.StandbyView;
+import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.NodeConditions;
+import dev.holdfast.model.replication.Promotable;
+import dev.holdfast.model.replication.WalPosition;
+import dev.holdfast.model.topology.DnsLabel;
+import dev.holdfast.model.topology.NodeId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds agent reports. Each report queries the server again and omits values that are unavailable. */
+final class ReportBuilder {
+
+    private static final Logger log = LoggerFactory.getLogger(ReportBuilder.class);
+
+    /**
+     * Standbys reply every second. After three seconds without a reply, a standby may be down although its connection
+     * is still open.
+     */
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(3);
+
+    private final PostgresEngine engine;
+    private final CommandExecutor executor;
+    private final PostgresSupervisor supervisor;
+    private final PauseDetector pauseDetector;
+    private final PrimaryLease lease;
+    private final StorageProbe storage;
+    private final CommandFailures failures;
+    private final LongSupplier nanoClock;
+    private final AtomicLong sequence = new AtomicLong();
+    private volatile Optional<WalPosition> confirmed = Optional.empty();
+
+    ReportBuilder(
+            PostgresEngine engine,
+            CommandExecutor executor,
+            PostgresSupervisor supervisor,
+            PauseDetector pauseDetector,
+            PrimaryLease lease,
+            StorageProbe storage,
+            CommandFailures failures,
+            LongSupplier nanoClock) {
+        this.engine = engine;
+        this.executor = executor;
+        this.supervisor = supervisor;
+        this.pauseDetector = pauseDetector;
+        this.lease = lease;
+        this.storage = storage;
+        this.failures = failures;
+        this.nanoClock = nanoClock;
+    }
+
+    AgentReport build() {
+        // Read first, because the recipient assumes that the report is at least as recent as this time.
+        Duration uptime = lease.uptime();
+        // Read before the server is queried, so that a command accepted in between is not reported as done.
+        AgentRecord record = executor.record();
+        NodeStatus status = supervisor.status();
+        // Read before the end of WAL, so that a server reported as fenced had already stopped when its WAL was read.
+        PostgresState state = state(record, status);
+        Optional<ServerObservation> observed = observe();
+        WalStatus walStatus = walStatus(record, state, observed);
+        Optional<AgentReport.Sender> sender =
+                observed.flatMap(server -> engine.sender(server, flushLsnByStandby(server, status.replies())));
+        sender.flatMap(senders -> senders.effective().confirmedBy(senders.flushed()))
+                .flatMap(lsn -> walStatus.position().map(own -> new WalPosition(own.timeline(), lsn)))
+                .ifPresent(this::recordConfirmed);
+        return new AgentReport(
+                lease.instance(),
+                sequence.incrementAndGet(),
+                uptime,
+                record.cluster(),
+                record.node(),
+                record.accepted(),
+                record.last().map(LastCommand::response),
+                state,
+                status.detail().or(engine::archivingError),
+                observed.map(ReportBuilder::role).or(() -> bestEffort("role", () -> roleOfStopped(record))),
+                walStatus.promotable(),
+                walStatus.stoppedCleanly(),
+                walStatus.position(),
+                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.forkedAt(at.timeline()))),
+                observed.flatMap(server -> upstream(record, server)),
+                sender,
+                bestEffort("clone", engine::clonedBy),
+                observed.flatMap(ServerObservation::replayed),
+                observed.map(server -> standbys(server, status.replies())).orElse(List.of()),
+                observed.map(ServerObservation::systemIdentifier)
+                        .or(() -> bestEffort("system", engine::systemIdentifier)),
+                observed.map(ServerObservation::serverVersion),
+                pauseDetector.lastPause(),
+                bestEffort("retained data", () -> Optional.of(engine.retainedDirectories()))
+                        .map(retained -> retained.stream().map(Path::toString).toList())
+                        .orElse(List.of()),
+                bestEffort("restart", engine::lastRestartId),
+                bestEffort("parameters", () -> Optional.of(engine.parameters(observed))),
+                observed.map(ServerObservation::slots).orElse(List.of()),
+                new DataLossExposure(
+                        record.leasedIn().map(_ -> lease.remaining()),
+                        supervisor.lastKnownLsn(),
+                        bestEffort("diverged WAL", () -> Optional.of(engine.divergedWal()))
+                                .orElse(List.of()),
+                        engine.drift(),
+                        conditions(observed.or(status::observation))));
+    }
+
+    private NodeConditions conditions(Optional<ServerObservation> observed) {
+        return new NodeConditions(
+                storage.stalledFor(),
+                observed.map(ServerObservation::applyDelay).orElse(Duration.ZERO),
+                observed.map(ServerObservation::logicalSlots).orElse(List.of()),
+                failures.repeated(),
+                engine.failoverBlockedReason(),
+                confirmed);
+    }
+
+    /** The primary forgets what a standby confirmed when that standby disconnects. */
+    private synchronized void recordConfirmed(WalPosition position) {
+        confirmed = confirmed
+                .filter(highest -> highest.timeline() == position.timeline()
+                        && position.flushed().isBefore(highest.flushed()))
+                .or(() -> Optional.of(position));
+    }
+
+    /**
+     * Reports a fenced server as soon as it has stopped, without waiting for the supervisor's next check, because a
+     * switchover waits for it.
+     */
+    private PostgresState state(AgentRecord record, NodeStatus status) {
+        return record.fenced().isPresent() && !engine.hasProcesses() ? PostgresState.FENCED : status.state();
+    }
+
+    private static boolean isDown(PostgresState state) {
+        return switch (state) {
+            case ABSENT, STOPPED, FENCED, CRASHED -> true;
+            case STARTING, RUNNING, CLOSED -> false;
+        };
+    }
+
+    /** The node's WAL position, and whether it can be promoted. */
+    private record WalStatus(Promotable promotable, boolean stoppedCleanly, Optional<WalPosition> position) {}
+
+    private WalStatus walStatus(AgentRecord record, PostgresState state, Optional<ServerObservation> observed) {
+        if (observed.isPresent()) {
+            ServerObservation server = observed.get();
+            return new WalStatus(
+                    promotable(record, server),
+                    false,
+                    server.flushed()
+                            .filter(_ -> server.endKnown())
+                            .map(end -> new WalPosition(Math.toIntExact(server.timeline()), end)));
+        }
+        Optional<WalPosition> end = isDown(state) ? bestEffort("end", engine::cleanShutdownPosition) : Optional.empty();
+        return new WalStatus(Promotable.NO, end.isPresent(), end);
+    }
+
+    private Promotable promotable(AgentRecord record, ServerObservation server) {
+        if (record.countsAsPrepared()) {
+            return Promotable.PREPARED;
+        }
+        boolean detached = record.countsAsDetached()
+                && bestEffort("detachment", () -> Optional.of(engine.isDetached(server)))
+                        .orElse(false);
+        return detached ? Promotable.DETACHED : Promotable.NO;
+    }
+
+    private Optional<ServerObservation> observe() {
+        return engine.isRunning() ? bestEffort("server", () -> Optional.of(engine.observeQuickly())) : Optional.empty();
+    }
+
+    private static PostgresRole role(ServerObservation server) {
+        return server.inRecovery() ? PostgresRole.STANDBY : PostgresRole.PRIMARY;
+    }
+
+    /** Returns the role of a stopped server. A promotion whose outcome was not observed may still have completed. */
+    private Optional<PostgresRole> roleOfStopped(AgentRecord record) throws PostgresException {
+        if (record.mayBePromoted() && !engine.isRunning() && engine.hasPrimaryData()) {
+            return Optional.of(PostgresRole.PRIMARY);
+        }
+        return record.assignment().map(RoleAssignment::role);
+    }
+
+    private static Optional<NodeId> upstream(AgentRecord record, ServerObservation server) {
+        return record.assignment()
+                .flatMap(RoleAssignment::upstream)
+                .filter(upstream -> server.isStreamingFrom(upstream.address()))
+                .map(RoleAssignment.Upstream::node);
+    }
+
+    /** Returns the flush LSN of each streaming standby that has replied recently. */
+    private Map<NodeId, Lsn> flushLsnByStandby(ServerObservation server, StandbyReplies replies) {
+        Map<NodeId, Lsn> flushed = new HashMap<>();
+        for (ServerObservation.Standby standby : server.standbys()) {
+            boolean responsive = replies.sinceLastReply(standby.name(), nanoClock.getAsLong())
+                    .filter(sinceLastReply -> sinceLastReply.compareTo(REPLY_TIMEOUT) > 0)
+                    .isEmpty();
+            if (responsive
+                    && standby.state().equals("streaming")
+                    && standby.name().matches(DnsLabel.PATTERN)) {
+                standby.flushed().ifPresent(end -> flushed.merge(new NodeId(standby.name()), end, ReportBuilder::min));
+            }
+        }
+        return flushed;
+    }
+
+    private static Lsn min(Lsn one, Lsn other) {
+        return one.isBefore(other) ? one : other;
+    }
+
+    private List<StandbyView> standbys(ServerObservation server, StandbyReplies replies) {
+        long now = nanoClock.getAsLong();
+        return server.standbys().stream()
+                .map(standby -> new StandbyView(
+                        standby.name(),
+                        standby.state(),
+                        standby.syncState(),
+                        standby.sent(),
+                        standby.written(),
+                        standby.flushed(),
+                        standby.replayed(),
+                        replies.sinceLastReply(standby.name(), now)
+                                .map(Duration::toMillis)
+                                .orElse(0L)))
+                .toList();
+    }
+
+    private interface Lookup<T> {
+        Optional<T> get() throws PostgresException;
+    }
+
+    /** Returns empty if the lookup fails, so that the value is omitted from the report. */
+    private static <T> Optional<T> bestEffort(String what, Lookup<T> lookup) {
+        try {
+            return lookup.get();
+        } catch (PostgresException e) {
+            log.debug("{}: {}", what, e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

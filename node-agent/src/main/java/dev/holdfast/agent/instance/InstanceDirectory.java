@@ -1,0 +1,121 @@
+package dev.holdfast.agent.instance;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.process.OutputFile;
+import dev.holdfast.agent.process.ProcessGroup;
+import dev.holdfast.api.host.InstanceSpec;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.topology.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The persistent state of an instance. Each file records one fact, and is written before that fact takes effect. The
+ * agent rediscovers all other state after a restart.
+ */
+final class InstanceDirectory {
+
+    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+
+    private final Path directory;
+
+    /**
+     * Creates a view of the directory.
+     *
+     * @param directory has the instance's name
+     */
+    InstanceDirectory(Path directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * One start of the instance.
+     *
+     * @param number the number of starts, including this one
+     */
+    record StartRecord(int number, Instant at, ProcessGroup processes) {}
+
+    NodeId id() {
+        return new NodeId(String.valueOf(directory.getFileName()));
+    }
+
+    /** Returns the spec, or empty if the instance was terminated before a spec arrived. */
+    Optional<InstanceSpec> spec() throws IOException {
+        return read("spec.json", InstanceSpec.class);
+    }
+
+    void save(InstanceSpec spec) throws IOException {
+        DurableFile.createDirectory(directory);
+        DurableFile.write(directory.resolve("spec.json"), JSON.writeValueAsString(spec));
+    }
+
+    Optional<StartRecord> lastStart() throws IOException {
+        return read("start.json", StartRecord.class);
+    }
+
+    void save(StartRecord start) throws IOException {
+        DurableFile.write(directory.resolve("start.json"), JSON.writeValueAsString(start));
+    }
+
+    /** Returns when termination was requested, or empty if it was not. */
+    Optional<Instant> terminationRequestedAt() throws IOException {
+        return Files.exists(terminationMarker())
+                ? Optional.of(Files.getLastModifiedTime(terminationMarker()).toInstant())
+                : Optional.empty();
+    }
+
+    /**
+     * Records the termination in an empty file. That needs no space, so an instance that has filled the disk can be
+     * terminated.
+     */
+    void markTerminated() throws IOException {
+        DurableFile.createDirectory(directory);
+        DurableFile.write(terminationMarker(), "");
+    }
+
+    private Path terminationMarker() {
+        return directory.resolve("ended");
+    }
+
+    /** Returns the writable working directory of its processes. */
+    Path home() {
+        return directory.resolve("home");
+    }
+
+    /** Returns the file that receives the output of its processes. */
+    Path output() {
+        return directory.resolve("output.log");
+    }
+
+    List<String> lastLines(int maxLines) throws IOException {
+        return Files.exists(output()) ? new OutputFile(output()).lastLines(maxLines) : List.of();
+    }
+
+    /**
+     * Deletes the directory. The spec is deleted first, so that a partial deletion is never mistaken for an active
+     * instance.
+     */
+    void delete() throws IOException {
+        DurableFile.delete(directory.resolve("spec.json"));
+        FileTree.delete(directory);
+    }
+
+    private <T> Optional<T> read(String name, Class<T> type) throws IOException {
+        Path file = directory.resolve(name);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(JSON.readValue(Files.readString(file), type));
+        } catch (JacksonException e) {
+            throw new IOException("Cannot parse " + file + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.holdfast.agent.instance;
+
+import dev.holdfast.agent.process.SystemdScope;
+import dev.holdfast.agent.process.UnprivilegedUser;
+import dev.holdfast.api.host.InstanceSpec;
+import dev.holdfast.model.topology.NodeId;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Starts the processes of instances, which outlive the agent. */
+public final class InstanceLauncher {
+
+    /**
+     * Executes the command after reading one line, so that no instance runs before its PID is persisted. If the agent
+     * is killed first, the read fails and the shell exits.
+     */
+    private static final String EXEC_AFTER_INPUT = "read -r line && exec \"$@\" </dev/null";
+
+    private static final Set<String> INHERITED_VARIABLES = Set.of("PATH", "LANG");
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(artifact|port|node|region)}");
+
+    private static final FileAttribute<?> OWNER_ONLY_FILE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private static final FileAttribute<?> OWNER_ONLY_DIRECTORY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    private final Optional<String> runAs;
+    private final Optional<UserPrincipal> owner;
+
+    /**
+     * Creates a launcher.
+     *
+     * @param runAs the user that runs instances if the agent is root; empty for a user namespace
+     */
+    public InstanceLauncher(Optional<String> runAs) throws IOException {
+        this.runAs = runAs;
+        this.owner = UnprivilegedUser.isAgentRoot() && runAs.isPresent()
+                ? Optional.of(lookUpUser(runAs.get()))
+                : Optional.empty();
+    }
+
+    private static UserPrincipal lookUpUser(String name) throws IOException {
+        try {
+            return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name);
+        } catch (UserPrincipalNotFoundException e) {
+            throw new IllegalArgumentException(
+                    "holdfast.agent.run-as must name an existing user (got " + name + ")", e);
+        }
+    }
+
+    /**
+     * Starts a process in a new session. It executes the command after it reads a line from standard input, and exits
+     * if none arrives.
+     */
+    Process startSuspended(InstanceDirectory instanceDirectory, InstanceSpec spec, Path artifact) throws IOException {
+        requireFreePort(spec.port());
+        createFiles(instanceDirectory);
+        String id = instanceDirectory.id().value();
+        List<String> command = new ArrayList<>(SystemdScope.commandPrefix(id, spec.cpu(), spec.memory()));
+        command.addAll(List.of("setsid", "sh", "-c", EXEC_AFTER_INPUT, id));
+        command.addAll(new UnprivilegedUser(instanceDirectory.home(), runAs).commandPrefix());
+        command.addAll(command(spec, instanceDirectory.id(), artifact));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(instanceDirectory.home().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        instanceDirectory.output().toFile()));
+        Map<String, String> environment = builder.environment();
+        environment.keySet().retainAll(INHERITED_VARIABLES);
+        environment.put("HOME", instanceDirectory.home().toString());
+        environment.putAll(spec.environment());
+        environment.put("PORT", Integer.toString(spec.port()));
+        return builder.start();
+    }
+
+    /**
+     * Detects a port conflict before the instance fails with its own error. The socket is only bound, so clients cannot
+     * connect to it.
+     */
+    private static void requireFreePort(int port) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(port));
+        } catch (IOException e) {
+            throw new IOException("cannot bind port " + port + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void createFiles(InstanceDirectory instanceDirectory) throws IOException {
+        if (Files.notExists(instanceDirectory.output())) {
+            Files.createFile(instanceDirectory.output(), OWNER_ONLY_FILE);
+        }
+        Files.createDirectories(instanceDirectory.home(), OWNER_ONLY_DIRECTORY);
+        if (owner.isPresent()) {
+            Files.setOwner(instanceDirectory.output(), owner.get());
+            Files.setOwner(instanceDirectory.home(), owner.get());
+        }
+    }
+
+    static List<String> command(InstanceSpec spec, NodeId id, Path artifact) {
+        Map<String, String> values = Map.of(
+                "artifact", artifact.toString(),
+                "port", Integer.toString(spec.port()),
+                "node", id.value(),
+                "region", spec.region().value());
+        return spec.command().stream()
+                .map(argument -> PLACEHOLDER
+                        .matcher(argument)
+                        .replaceAll(
+                                found -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group()))))
+                .toList();
+    }
+}

@@ -1,0 +1,77 @@
+package dev.holdfast.agent.postgres;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Polls until a deadline on a monotonic clock. */
+public final class Poller {
+
+    /**
+     * The interval grows, so that quick results are detected with little delay and slow ones are not polled too often.
+     */
+    private static final Duration INITIAL_INTERVAL = Duration.ofMillis(5);
+
+    private static final Duration MAX_INTERVAL = Duration.ofMillis(100);
+
+    private final LongSupplier nanoClock;
+    private final Sleeper sleeper;
+
+    public Poller(LongSupplier nanoClock, Sleeper sleeper) {
+        this.nanoClock = nanoClock;
+        this.sleeper = sleeper;
+    }
+
+    /** Blocks the calling thread. */
+    @FunctionalInterface
+    public interface Sleeper {
+        void sleep(Duration duration) throws InterruptedException;
+    }
+
+    /** A condition to wait for. */
+    @FunctionalInterface
+    public interface Condition {
+        boolean isMet() throws PostgresException, InterruptedException;
+    }
+
+    /** A lookup that eventually returns a value. */
+    @FunctionalInterface
+    public interface Search<T> {
+        Optional<T> find() throws PostgresException, InterruptedException;
+    }
+
+    /** Returns the time on the monotonic clock, in nanoseconds. */
+    long now() {
+        return nanoClock.getAsLong();
+    }
+
+    /** Sleeps for the duration, unless the thread is interrupted. */
+    void sleep(Duration duration) throws InterruptedException {
+        sleeper.sleep(duration);
+    }
+
+    /** Returns whether the condition was met before the timeout. An interrupt ends the wait. */
+    boolean until(Duration timeout, Condition condition) throws PostgresException, InterruptedException {
+        return find(timeout, () -> condition.isMet() ? Optional.of(true) : Optional.empty())
+                .isPresent();
+    }
+
+    /** Returns the first result of the search, or empty after the timeout. An interrupt ends the wait. */
+    <T> Optional<T> find(Duration timeout, Search<T> search) throws PostgresException, InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("canceled");
+        }
+        long deadline = nanoClock.getAsLong() + timeout.toNanos();
+        Duration interval = INITIAL_INTERVAL;
+        while (true) {
+            Optional<T> found = search.find();
+            if (found.isPresent() || nanoClock.getAsLong() - deadline >= 0) {
+                return found;
+            }
+            sleeper.sleep(interval);
+            interval = interval.compareTo(MAX_INTERVAL) < 0
+                    ? interval.multipliedBy(5).dividedBy(4)
+                    : MAX_INTERVAL;
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.holdfast.agent.supervision;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a task periodically, and immediately when triggered. An exception in the task does not stop the loop. */
+public final class ControlLoop implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(ControlLoop.class);
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Runnable task;
+    private final Duration interval;
+    private final ThreadFactory threads;
+    private final Semaphore triggers = new Semaphore(0);
+    private @Nullable Thread thread;
+
+    public ControlLoop(Runnable task, Duration interval, ThreadFactory threads) {
+        this.task = task;
+        this.interval = interval;
+        this.threads = threads;
+    }
+
+    public synchronized void start() {
+        Thread started = threads.newThread(this::run);
+        thread = started;
+        started.start();
+    }
+
+    public void trigger() {
+        triggers.release();
+    }
+
+    @Override
+    public synchronized void close() {
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
+            try {
+                running.join(STOP_TIMEOUT);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void run() {
+        while (!Thread.currentThread().isInterrupted()) {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                log.error("Unexpected error in a control loop", e);
+            }
+            try {
+                boolean triggered = triggers.tryAcquire(interval.toMillis(), TimeUnit.MILLISECONDS);
+                if (triggered) {
+                    triggers.drainPermits();
+                }
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.holdfast.agent.supervision;
+
+import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.lease.PrimaryLease;
+import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.PostgresException;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stops a primary that requires a lease before the lease expires. Needs a dedicated thread. */
+public final class LeaseEnforcer {
+
+    private static final Logger log = LoggerFactory.getLogger(LeaseEnforcer.class);
+
+    private final PostgresEngine engine;
+    private final CommandExecutor executor;
+    private final PrimaryLease lease;
+
+    public LeaseEnforcer(PostgresEngine engine, CommandExecutor executor, PrimaryLease lease) {
+        this.engine = engine;
+        this.executor = executor;
+        this.lease = lease;
+    }
+
+    /** Checks the lease once. Failures are retried by the next call. */
+    public void enforce() {
+        try {
+            AgentRecord record = executor.record();
+            if (record.needsLease() && !lease.isValid()) {
+                killAndFence(record);
+            } else if (record.leasedIn().isPresent()) {
+                lease.ensureWatchdog();
+            } else {
+                executor.withRecordLocked(this::releaseUnlessLeased);
+            }
+        } catch (PostgresException | IOException e) {
+            log.error("Cannot enforce the lease; relying on the watchdog: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void killAndFence(AgentRecord record) throws PostgresException, InterruptedException {
+        if (engine.isRunning()) {
+            engine.kill();
+        }
+        if (record.fenced().isEmpty()) {
+            executor.fenceSelf("the primary lease expired");
+        }
+    }
+
+    private void releaseUnlessLeased(AgentRecord record) {
+        if (record.leasedIn().isEmpty()) {
+            try {
+                lease.release();
+            } catch (IOException e) {
+                log.warn("Cannot delete the unneeded lease: {}", e.getMessage());
+            }
+        }
+    }
+}

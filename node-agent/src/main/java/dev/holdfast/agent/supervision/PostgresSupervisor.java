@@ -1,0 +1,289 @@
+package dev.holdfast.agent.supervision;
+
+import dev.holdfast.agent.command.AgentRecord;
+import dev.holdfast.agent.command.CommandExecutor;
+import dev.holdfast.agent.command.RoleAssignment;
+import dev.holdfast.agent.isolation.ControlPlaneContact;
+import dev.holdfast.agent.isolation.IsolationDecider;
+import dev.holdfast.agent.isolation.PrimaryConnectivity;
+import dev.holdfast.agent.isolation.StandbyReplies;
+import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.ServerMonitor;
+import dev.holdfast.agent.postgres.ServerObservation;
+import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Supervises the server: observes it, restarts a standby, and fences an isolated primary. Call {@link #reconcile} from one
+ * thread; the status can be read from any thread.
+ */
+public final class PostgresSupervisor implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(PostgresSupervisor.class);
+
+    private final PostgresEngine engine;
+    private final CommandExecutor executor;
+    private final PauseDetector pauseDetector;
+    private final ControlPlaneContact controlPlane;
+    private final SupervisorTimings timings;
+    private final LongSupplier nanoClock;
+    private final ServerMonitor monitor;
+    private final Object statusChange = new Object();
+    private volatile NodeStatus status;
+    private volatile Optional<Lsn> lastKnownLsn = Optional.empty();
+    private OptionalLong lastAttempt = OptionalLong.empty();
+    private Optional<RoleMarker> roleMarker = Optional.empty();
+
+    public PostgresSupervisor(
+            PostgresEngine engine,
+            CommandExecutor executor,
+            PauseDetector pauseDetector,
+            ControlPlaneContact controlPlane,
+            SupervisorTimings timings,
+            LongSupplier nanoClock) {
+        this.engine = engine;
+        this.executor = executor;
+        this.pauseDetector = pauseDetector;
+        this.controlPlane = controlPlane;
+        this.timings = timings;
+        this.nanoClock = nanoClock;
+        this.monitor = engine.newMonitor();
+        this.status = NodeStatus.unknown(nanoClock.getAsLong());
+    }
+
+    /** A WAL marker that was written to see which standbys receive it, and the pause that it verifies. */
+    private record RoleMarker(OptionalLong unverifiedSince, Lsn end) {}
+
+    public NodeStatus status() {
+        return status;
+    }
+
+    /**
+     * Returns whether the server must not serve. A primary that is stepping down may serve until its shutdown starts.
+     */
+    public boolean isFenced(AgentRecord record) {
+        return record.fenced().isPresent() && !(executor.isSteppingDown() && engine.isReady());
+    }
+
+    /** Waits until PostgreSQL leaves the known state or the timeout expires. */
+    public void awaitStateChange(PostgresState known, Duration timeout) throws InterruptedException {
+        long deadline = nanoClock.getAsLong() + timeout.toNanos();
+        synchronized (statusChange) {
+            for (long remaining = timeout.toNanos();
+                    status.state() == known && remaining > 0;
+                    remaining = deadline - nanoClock.getAsLong()) {
+                TimeUnit.NANOSECONDS.timedWait(statusChange, remaining);
+            }
+        }
+    }
+
+    /** Returns the cluster's end of WAL as last observed on this node, or empty if it was never observed. */
+    public Optional<Lsn> lastKnownLsn() {
+        return lastKnownLsn;
+    }
+
+    /** Observes the server once and acts on the result. Failures are retried by the next call. */
+    public void reconcile() {
+        pauseDetector.check();
+        AgentRecord record = executor.record();
+        boolean idle = executor.isIdle();
+        boolean running = engine.isRunning();
+        try {
+            Optional<ServerObservation> observed = running ? observe() : Optional.empty();
+            StandbyReplies replies = observed.map(
+                            now -> status.replies().withReplies(replyTimes(now), nanoClock.getAsLong()))
+                    .orElse(status.replies());
+            lastKnownLsn = observed.flatMap(ServerObservation::lastKnownLsn).or(() -> lastKnownLsn);
+            synchronized (statusChange) {
+                status = status(record, idle, running, observed, replies);
+                statusChange.notifyAll();
+            }
+            repair(record, idle, running);
+            checkIsolation(record, idle, observed, replies);
+        } catch (PostgresException e) {
+            log.warn("{}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        monitor.close();
+    }
+
+    private Optional<ServerObservation> observe() {
+        try {
+            return Optional.of(monitor.observe());
+        } catch (PostgresException e) {
+            log.debug("{}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private NodeStatus status(
+            AgentRecord record,
+            boolean idle,
+            boolean running,
+            Optional<ServerObservation> observed,
+            StandbyReplies replies)
+            throws PostgresException {
+        PostgresState state;
+        Optional<String> detail = Optional.empty();
+        if (running) {
+            // A server that is up but does not respond to the agent may still be serving clients.
+            boolean up = observed.isPresent() || engine.isReady();
+            state = !up
+                    ? PostgresState.STARTING
+                    : engine.areClientsBlocked() ? PostgresState.CLOSED : PostgresState.RUNNING;
+        } else if (record.fenced().isPresent() && !engine.hasProcesses()) {
+            state = PostgresState.FENCED;
+            detail = record.fenced().map(AgentRecord.Fenced::reason);
+        } else if (!engine.hasData()) {
+            state = PostgresState.ABSENT;
+        } else {
+            // A server that has a role and no running task should be running.
+            boolean shouldRun =
+                    idle && record.assignment().isPresent() && record.fenced().isEmpty();
+            state = shouldRun ? PostgresState.CRASHED : PostgresState.STOPPED;
+        }
+        if (state != status.state()) {
+            log.info("PostgreSQL state changed to {} from {}", state, status.state());
+        }
+        return new NodeStatus(nanoClock.getAsLong(), state, detail, observed, replies);
+    }
+
+    private void repair(AgentRecord record, boolean idle, boolean running) throws PostgresException {
+        long now = nanoClock.getAsLong();
+        boolean backoffElapsed = lastAttempt.isEmpty()
+                || now - lastAttempt.getAsLong() >= timings.retryInterval().toNanos();
+        boolean fenced = record.fenced().isPresent();
+        RepairDecider.Step step = RepairDecider.decide(new RepairDecider.Input(
+                idle,
+                fenced,
+                record.assignment().map(RoleAssignment::role),
+                fenced ? status.state() != PostgresState.FENCED : running,
+                engine.isMarkedAsStandby(),
+                backoffElapsed));
+        boolean started = switch (step) {
+            case NOTHING -> false;
+            case STOP -> executor.runIfIdle("stop the fenced server", current -> engine.fence(true));
+            case START_STANDBY ->
+                executor.runIfIdle(
+                        "start the standby",
+                        current -> engine.restoreStandby(
+                                current.assignment()
+                                        .flatMap(RoleAssignment::upstream)
+                                        .map(RoleAssignment.Upstream::address),
+                                current.accepted()));
+            case MARK_AS_STANDBY -> {
+                // Only when idle, because a command may be about to start it as a primary.
+                executor.runIfIdle("mark the stopped server as a standby", current -> engine.markAsStandby());
+                yield false;
+            }
+        };
+        if (started) {
+            lastAttempt = OptionalLong.of(now);
+        }
+    }
+
+    private void checkIsolation(
+            AgentRecord record, boolean idle, Optional<ServerObservation> observed, StandbyReplies replies)
+            throws PostgresException {
+        OptionalLong unverifiedSince = pauseDetector.unverifiedSince();
+        if (!record.servesAsPrimary() || isFenced(record)) {
+            unverifiedSince.ifPresent(pauseDetector::confirmRole); // Only a serving primary must verify its role.
+            return;
+        }
+        SyncQuorum quorum =
+                record.assignment().flatMap(RoleAssignment::synchronous).orElse(SyncQuorum.NONE);
+        boolean clientsBlocked = engine.areClientsBlocked();
+        boolean quorumConfirmed = isConfirmedByQuorum(unverifiedSince, clientsBlocked, quorum, observed);
+        IsolationDecider.Step step = IsolationDecider.decide(
+                connectivity(unverifiedSince, quorum, replies, quorumConfirmed, clientsBlocked),
+                timings.isolationTimeout(),
+                timings.confirmationTimeout());
+        switch (step) {
+            case CONTINUE -> {}
+            case CONFIRM -> {
+                log.info("Confirmed the primary role");
+                unverifiedSince.ifPresent(pauseDetector::confirmRole);
+            }
+            case BLOCK_CLIENTS -> {
+                if (record.fenced().isPresent()) {
+                    executor.fenceSelf("the primary role was not confirmed after a pause during a switchover");
+                } else {
+                    executor.runIfIdle(
+                            "block clients until the primary role is confirmed",
+                            current -> engine.blockClients(current.assignment().flatMap(RoleAssignment::synchronous)));
+                }
+            }
+            case FENCE ->
+                executor.fenceSelf("no contact with the control plane or the synchronous standbys for "
+                        + timings.isolationTimeout().toMillis() + " ms");
+        }
+        if (clientsBlocked && quorumConfirmed && idle) {
+            executor.runIfIdle(
+                    "unblock clients",
+                    current -> engine.unblockClients(current.assignment().flatMap(RoleAssignment::synchronous)));
+        }
+    }
+
+    private PrimaryConnectivity connectivity(
+            OptionalLong unverifiedSince,
+            SyncQuorum quorum,
+            StandbyReplies replies,
+            boolean quorumConfirmed,
+            boolean clientsBlocked) {
+        long now = nanoClock.getAsLong();
+        Optional<Long> quorumReplyAt = replies.lastQuorumReplyAt(
+                quorum.required(), quorum.standbys().stream().map(NodeId::value).toList());
+        return new PrimaryConnectivity(
+                quorum.required(),
+                controlPlane.sinceLastContact(),
+                controlPlane.sinceConfirmed(),
+                quorumReplyAt.map(at -> Duration.ofNanos(now - at)),
+                unverifiedSince.isPresent()
+                        ? Optional.of(Duration.ofNanos(now - unverifiedSince.getAsLong()))
+                        : Optional.empty(),
+                quorumConfirmed,
+                clientsBlocked);
+    }
+
+    /** Returns whether the quorum has flushed WAL that was written after the pause, or after clients were blocked. */
+    private boolean isConfirmedByQuorum(
+            OptionalLong unverifiedSince,
+            boolean clientsBlocked,
+            SyncQuorum quorum,
+            Optional<ServerObservation> observed)
+            throws PostgresException {
+        if ((unverifiedSince.isEmpty() && !clientsBlocked) || quorum.guaranteesNothing()) {
+            roleMarker = Optional.empty();
+            return clientsBlocked && quorum.guaranteesNothing();
+        }
+        if (observed.isEmpty() || observed.get().inRecovery()) {
+            return false;
+        }
+        if (roleMarker.isEmpty() || !roleMarker.get().unverifiedSince().equals(unverifiedSince)) {
+            roleMarker = Optional.of(new RoleMarker(unverifiedSince, engine.writeWalMarker()));
+            return false;
+        }
+        return observed.get().isFlushedByQuorum(quorum, roleMarker.get().end());
+    }
+
+    private static Map<String, String> replyTimes(ServerObservation observed) {
+        Map<String, String> times = new HashMap<>();
+        observed.standbys().forEach(standby -> times.put(standby.name(), standby.lastReply()));
+        return times;
+    }
+}

@@ -1,0 +1,42 @@
+package dev.holdfast.agent.supervision;
+
+import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.PostgresException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stops the server when the agent shuts down, if that is configured. If the agent is killed, the server keeps running.
+ */
+public final class ShutdownHandler implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(ShutdownHandler.class);
+
+    private final PostgresEngine engine;
+    private final boolean stopsServer;
+
+    /**
+     * Creates the handler.
+     *
+     * @param stopsServer if false, the server keeps running without an agent
+     */
+    public ShutdownHandler(PostgresEngine engine, boolean stopsServer) {
+        this.engine = engine;
+        this.stopsServer = stopsServer;
+    }
+
+    @Override
+    public void close() {
+        if (!stopsServer || !engine.isRunning()) {
+            return;
+        }
+        try {
+            log.info("Stopping PostgreSQL, because holdfast.agent.stop-with-agent is set");
+            engine.shutDown();
+        } catch (PostgresException e) {
+            log.error("Cannot stop PostgreSQL during agent shutdown; it is still running", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests. */
-@NullMarked
-package dev.holdfast.agent.order;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package dev.holdfast.agent.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.agent.process.UnprivilegedUser;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PostgresBinariesIT {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void rejectsUnsupportedVersions() throws Exception {
+        assertThat(version("14.20")).isEqualTo(14);
+        assertThat(version("18.1 (Debian 18.1-1)")).isEqualTo(18);
+        assertThatThrownBy(() -> version("13.4"))
+                .isInstanceOf(PostgresException.class)
+                .hasMessageContaining("14 to 18")
+                .hasMessageEndingWith("has version 13");
+        assertThatThrownBy(() -> version("19devel"))
+                .isInstanceOf(PostgresException.class)
+                .hasMessageEndingWith("has version 19");
+    }
+
+    private int version(String reported) throws Exception {
+        Path program = directory.resolve("postgres");
+        Files.writeString(program, "#!/bin/sh\necho 'postgres (PostgreSQL) " + reported + "'\n");
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        return new PostgresBinaries(directory, new UnprivilegedUser(directory, Optional.empty())).majorVersion();
+    }
+}

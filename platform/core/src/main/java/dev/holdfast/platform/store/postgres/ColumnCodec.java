@@ -1,0 +1,62 @@
+package dev.holdfast.platform.store.postgres;
+
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.operation.OperationStep;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Serializes values to columns and back. Unknown JSON fields are ignored, because older services must read what newer
+ * services write during an upgrade.
+ */
+final class ColumnCodec {
+
+    private static final JsonMapper JSON = HoldfastJson.jsonMapper()
+            .rebuild()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private static final TypeReference<Map<String, String>> LABELS = new TypeReference<>() {};
+
+    private static final TypeReference<Map<String, Object>> VALUES = new TypeReference<>() {};
+
+    private static final TypeReference<List<OperationStep>> STEPS = new TypeReference<>() {};
+
+    private static final TypeReference<List<Instant>> INSTANTS = new TypeReference<>() {};
+
+    private ColumnCodec() {}
+
+    static String write(Object document) {
+        return JSON.writeValueAsString(document);
+    }
+
+    static Map<String, String> readLabels(String json) {
+        return JSON.readValue(json, LABELS);
+    }
+
+    static Map<String, Object> readValues(String json) {
+        return JSON.readValue(json, VALUES);
+    }
+
+    static List<OperationStep> readSteps(String json) {
+        return JSON.readValue(json, STEPS);
+    }
+
+    static List<Instant> readInstants(String json) {
+        return JSON.readValue(json, INSTANTS);
+    }
+
+    static <T> T read(String json, Class<T> type) {
+        return JSON.readValue(json, type);
+    }
+
+    /** Truncates to microseconds. PostgreSQL would round, which could move a timestamp into the future. */
+    static Instant truncateToMicros(Instant given) {
+        return given.truncatedTo(ChronoUnit.MICROS);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.holdfast.platform.store.postgres;
+
+import dev.holdfast.platform.store.StoreException;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.transaction.CannotCreateTransactionException;
+
+/** Translates database failures to store exceptions, based on SQLSTATE and exception type. */
+final class StoreExceptionTranslator {
+
+    /** Cause chains are short; a longer chain indicates a cycle. */
+    private static final int MAX_CAUSES = 32;
+
+    private static final String READ_ONLY_TRANSACTION = "25006";
+
+    private static final Set<String> RETRYABLE = Set.of("40001", "40P01");
+
+    private static final Set<String> NOT_MIGRATED = Set.of("42P01", "3F000");
+
+    /** Read-only server, idle in transaction, transaction too long, canceled (by statement timeout), lock not available. */
+    private static final Set<String> UNAVAILABLE = Set.of(READ_ONLY_TRANSACTION, "25P03", "25P04", "57014", "55P03");
+
+    /** Connection, insufficient resources, operator intervention (shutdown, starting up), system error. */
+    private static final Set<String> UNAVAILABLE_CLASSES = Set.of("08", "53", "57", "58");
+
+    private static final String INTEGRITY_CLASS = "23";
+
+    private static final String DATA_CLASS = "22";
+
+    private StoreExceptionTranslator() {}
+
+    /** Returns whether the failure is a transient conflict with another transaction. */
+    static boolean isRetryable(Throwable failure) {
+        return findSqlException(failure)
+                .filter(e -> RETRYABLE.contains(state(e)))
+                .isPresent();
+    }
+
+    /** Returns whether the connected server is not, or is no longer, the primary. */
+    static boolean isReadOnlyServer(Throwable failure) {
+        return findSqlException(failure)
+                .filter(e -> READ_ONLY_TRANSACTION.equals(state(e)))
+                .isPresent();
+    }
+
+    /**
+     * Returns the exception to throw to the caller, which is {@code failure} itself if it is not a database failure.
+     */
+    static RuntimeException translate(RuntimeException failure) {
+        if (failure instanceof StoreException) {
+            return failure;
+        }
+        if (failure instanceof CannotCreateTransactionException) {
+            return new StoreUnavailableException("the cluster-state store is unreachable", failure);
+        }
+        return findSqlException(failure)
+                .map(cause -> translateSqlException(cause, failure))
+                .orElse(failure);
+    }
+
+    private static RuntimeException translateSqlException(SQLException cause, RuntimeException failure) {
+        String state = state(cause);
+        if (NOT_MIGRATED.contains(state)) {
+            return new StoreUnavailableException(
+                    "the cluster-state store has no tables yet; start a service with spring.flyway.enabled=true"
+                            + " to create them",
+                    failure);
+        }
+        if (isUnavailable(cause, state)) {
+            return new StoreUnavailableException(
+                    "the cluster-state store is unreachable or did not respond in time", failure);
+        }
+        if (state.startsWith(INTEGRITY_CLASS)) {
+            return new IllegalStateException("the change violates a constraint of the store", failure);
+        }
+        if (state.startsWith(DATA_CLASS)) {
+            return new IllegalArgumentException("the store cannot represent this value", failure);
+        }
+        return failure;
+    }
+
+    private static boolean isUnavailable(SQLException cause, String state) {
+        return cause instanceof SQLTransientConnectionException
+                || cause instanceof SQLNonTransientConnectionException
+                || cause instanceof SQLRecoverableException
+                || UNAVAILABLE.contains(state)
+                || RETRYABLE.contains(state)
+                // Failures of the pool itself, such as a closed pool, have no SQLSTATE.
+                || state.isEmpty()
+                || (state.length() == 5 && UNAVAILABLE_CLASSES.contains(state.substring(0, 2)));
+    }
+
+    private static Optional<SQLException> findSqlException(Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+            if (cause instanceof SQLException found) {
+                return Optional.of(found);
+            }
+            cause = cause.getCause();
+        }
+        return Optional.empty();
+    }
+
+    private static String state(SQLException failure) {
+        return failure.getSQLState() == null ? "" : failure.getSQLState();
+    }
+}

@@ -1,0 +1,360 @@
+package dev.holdfast.quickstart;
+
+import dev.holdfast.quickstart.control.ControlApiClient;
+import dev.holdfast.quickstart.data.DataDirectory;
+import dev.holdfast.quickstart.data.Digest;
+import dev.holdfast.quickstart.data.Secrets;
+import dev.holdfast.quickstart.database.DatabaseCluster;
+import dev.holdfast.quickstart.database.DatabaseNodes;
+import dev.holdfast.quickstart.database.LedgerProcess;
+import dev.holdfast.quickstart.node.SampleNodes;
+import dev.holdfast.quickstart.port.Ports;
+import dev.holdfast.quickstart.postgres.EmbeddedStore;
+import dev.holdfast.quickstart.process.ProcessDefinition;
+import dev.holdfast.quickstart.process.ProcessFailedException;
+import dev.holdfast.quickstart.process.ProcessSupervisor;
+import dev.holdfast.quickstart.region.Layout;
+import dev.holdfast.quickstart.region.SampleRegions;
+import dev.holdfast.quickstart.sample.RestartHookServer;
+import dev.holdfast.quickstart.sample.SampleCluster;
+import dev.holdfast.quickstart.service.AotCaches;
+import dev.holdfast.quickstart.service.CompactRuntime;
+import dev.holdfast.quickstart.service.Services;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Starts and stops all processes of a quickstart in dependency order, and declares its resources. */
+final class QuickstartStack {
+
+    /** Generous, because a small machine may be running a build at the same time. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
+
+    private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
+
+    private final Path home;
+    private final DataDirectory data;
+    private final Ports ports;
+    private final Layout layout;
+    private final Secrets secrets;
+    private final Supplier<String> newKey;
+    private final LongSupplier nanoClock;
+    private final ProgressPrinter progress;
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(2))
+            .build();
+    private final ProcessSupervisor supervisor;
+    private volatile @Nullable RestartHookServer restartHookServer;
+    private @Nullable CompactRuntime compactRuntime;
+    private volatile boolean stopping;
+
+    /**
+     * Creates the stack without starting it.
+     *
+     * @param newSecret generates tokens and passwords
+     * @param newKey generates idempotency keys
+     */
+    QuickstartStack(
+            Path home,
+            DataDirectory data,
+            Ports ports,
+            Layout layout,
+            Supplier<String> newSecret,
+            Supplier<String> newKey,
+            LongSupplier nanoClock,
+            ProgressPrinter progress)
+            throws IOException {
+        this.home = home;
+        this.data = data;
+        this.ports = ports;
+        this.layout = layout;
+        this.secrets = Secrets.open(data.file("secrets.json"), newSecret);
+        this.newKey = newKey;
+        this.nanoClock = nanoClock;
+        this.progress = progress;
+        this.supervisor = new ProcessSupervisor(data, progress::print, nanoClock);
+    }
+
+    /** Returns the jars that the build produces and the quickstart runs. */
+    static List<Path> jars(Path home) {
+        return Stream.of(
+                        Services.REGION,
+                        Services.HEALTH,
+                        Services.FAILOVER,
+                        Services.GATEWAY,
+                        Services.AGENT,
+                        Services.LAUNCHER)
+                .map(module -> Services.jar(home, module))
+                .toList();
+    }
+
+    /**
+     * Starts everything, and returns when every sample node responds through the gateway.
+     *
+     * @param useCaches whether startup caches are used and created
+     */
+    void start(boolean useCaches) throws IOException, InterruptedException, SQLException, ProcessFailedException {
+        progress.print("preparing PostgreSQL in " + data.root());
+        EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
+        start(List.of(store.process()));
+        awaitReady(List.of(EmbeddedStore.PROCESS));
+        store.createDatabase();
+
+        Path jar = Services.jar(home, Services.LAUNCHER);
+        AotCaches caches = new AotCaches(home, data, supervisor, progress::print);
+        Services definitions =
+                new Services(data, secrets, ports, layout, store.environment(), client, caches, store.binDir());
+        List<ProcessDefinition> services;
+        if (layout.compact()) {
+            compactRuntime = CompactRuntime.prepare(home, data, useCaches);
+            services = definitions.compactProcesses(compactRuntime);
+        } else {
+            if (useCaches) {
+                caches.prepare(definitions.trainingRuns());
+            }
+            services = definitions.processes();
+        }
+        List<ProcessDefinition> nodes = layout.isMultiRegion()
+                ? List.of()
+                : SampleNodes.processes(layout.sampleNodes(), jar, data, ports, client);
+        progress.print("starting " + (services.size() + nodes.size()) + " processes");
+        start(services);
+        start(nodes);
+        awaitReady(services.stream().map(ProcessDefinition::name).toList());
+        awaitReady(nodes.stream().map(ProcessDefinition::name).toList());
+
+        String hookToken = secrets.get(Secrets.RESTART_HOOK);
+        restartHookServer =
+                new RestartHookServer(ports.restartHook(), hookToken, jar, layout, supervisor, progress::print);
+        ControlApiClient api =
+                new ControlApiClient(client, URI.create(controlUrl()), secrets.get(Secrets.ADMIN), newKey);
+        DatabaseCluster database = new DatabaseCluster(api, ports, layout, nanoClock);
+        if (layout.isMultiRegion()) {
+            startRegions(api, database, jar);
+        } else {
+            startNodes(api, database, hookToken);
+        }
+        if (layout.database()) {
+            progress.print("waiting for the database to have a primary with standbys");
+            database.awaitPrimary(TRAFFIC_TIMEOUT);
+            database.awaitConnection(secrets.get(Secrets.DATABASE), TRAFFIC_TIMEOUT);
+            start(List.of(LedgerProcess.definition(jar, data, secrets, ports)));
+        }
+        progress.print("ready");
+    }
+
+    /** Creates the startup caches of the default topology. A failure only makes the next start slower. */
+    void prepareNextStart() throws InterruptedException {
+        if (compactRuntime == null) {
+            return;
+        }
+        try {
+            compactRuntime.dumpArchives(supervisor);
+        } catch (IOException | ProcessFailedException e) {
+            if (!stopping) {
+                progress.print("could not create the startup caches: " + e.getMessage());
+            }
+        }
+    }
+
+    private void startRegions(ControlApiClient api, DatabaseCluster database, Path jar)
+            throws IOException, InterruptedException {
+        progress.print("declaring the regions " + String.join(" and ", layout.regionNames()));
+        SampleRegions regions = new SampleRegions(
+                api,
+                layout,
+                ports,
+                new SampleRegions.Release(RestartHookServer.artifactUrl(ports.restartHook()), Digest.of(jar)),
+                nanoClock);
+        regions.declare();
+        if (layout.database()) {
+            database.declare();
+        }
+        progress.print("waiting for the sample application to be deployed to both regions");
+        regions.awaitTraffic(TRAFFIC_TIMEOUT);
+    }
+
+    private void startNodes(ControlApiClient api, DatabaseCluster database, String hookToken)
+            throws IOException, InterruptedException {
+        progress.print(
+                layout.database()
+                        ? "declaring the clusters \"sample\" and \"db\""
+                        : "declaring the cluster \"sample\"");
+        SampleCluster sample = new SampleCluster(
+                api,
+                client,
+                ports,
+                new SampleCluster.Hook(
+                        RestartHookServer.url(ports.restartHook()), RestartHookServer.authorization(hookToken)),
+                nanoClock);
+        sample.declare(layout.sampleNodes());
+        if (layout.database()) {
+            database.declare();
+        }
+        Set<String> expected = sample.expectedNodes();
+        progress.print("waiting for traffic to reach " + String.join(", ", expected));
+        sample.awaitTraffic(expected, TRAFFIC_TIMEOUT);
+    }
+
+    /** Stops the gateway first, which drains its requests, and the store last. Safe at any point during startup. */
+    void stop() throws IOException, InterruptedException {
+        stopping = true;
+        progress.print("stopping");
+        Optional.ofNullable(restartHookServer).ifPresent(RestartHookServer::close);
+        List<String> services = new ArrayList<>(List.of(Services.FAILOVER, Services.REGION));
+        for (int observer = 1; observer <= Ports.OBSERVERS; observer++) {
+            services.add(Services.healthProcess(observer));
+        }
+        supervisor.stopAll(List.of(
+                List.of(LedgerProcess.NAME),
+                List.of(Services.GATEWAY, Services.COMBINED),
+                layout.regionNames().stream().map(Layout::gateway).toList(),
+                services,
+                layout.regionNames().stream().map(Layout::host).toList(),
+                SampleNodes.names(),
+                DatabaseNodes.names(),
+                List.of(EmbeddedStore.PROCESS)));
+        supervisor.close();
+        data.close();
+    }
+
+    /** Returns the machine-readable line with the addresses and the admin token. */
+    String readyLine() throws IOException {
+        return "ready: gateway=" + gatewayUrl() + " control=" + controlUrl() + " token=" + secrets.get(Secrets.ADMIN)
+                + " data=" + data.root();
+    }
+
+    /** Returns example commands to paste into another terminal. */
+    String examples() throws IOException {
+        return layout.isMultiRegion() ? multiRegionExamples() : singleRegionExamples();
+    }
+
+    private String multiRegionExamples() throws IOException {
+        String hook = secrets.get(Secrets.RESTART_HOOK);
+        String region = layout.regionNames().getFirst();
+        return """
+
+            Things to try in another terminal:
+
+            1. Watch which node and region serve each request:
+                 while sleep 0.2; do curl -sS %1$s/; done
+            2. Evacuate region %4$s, follow the progress, and then fail back:
+                 %3$s-H 'Content-Type: application/json' %2$s/api/v1/regions/%4$s/evacuations -d '{"plan": {"hold": "5s"}}'
+                 %3$s%2$s/api/v1/evacuations
+                 %3$s-H 'Content-Type: application/json' %2$s/api/v1/evacuations/%4$s-1/failback -d '{}'
+            3. Kill all processes in region %4$s, and then restart them:
+                 curl -s -X POST '%5$s'
+                 curl -s -X POST '%6$s'
+            %9$s
+            %10$s
+            API:         %2$s/swagger-ui.html
+            Logs:        %7$s
+            Ctrl-C stops everything; the data stays in %8$s.
+            """.formatted(
+                gatewayUrl(),
+                controlUrl(),
+                authorizedCurl(),
+                region,
+                RestartHookServer.regionUrl(ports.restartHook(), region, "kill", hook),
+                RestartHookServer.regionUrl(ports.restartHook(), region, "start", hook),
+                data.file("logs"),
+                data.root(),
+                layout.database() ? databaseExamples(authorizedCurl()) : "",
+                connectionHints()).stripTrailing();
+    }
+
+    /** The token is in the URL fragment, which browsers do not send to the server. */
+    private String connectionHints() throws IOException {
+        String console = "Console:     " + controlUrl() + "/#token=" + secrets.get(Secrets.ADMIN);
+        if (!layout.database()) {
+            return console;
+        }
+        return console + "\nDatabase:    PGPASSWORD=" + secrets.get(Secrets.DATABASE) + " psql -h 127.0.0.1 -p "
+                + ports.databaseReadWrite() + " -U " + DatabaseNodes.USER + " -d postgres";
+    }
+
+    private String authorizedCurl() throws IOException {
+        return "curl -s -H 'Authorization: Bearer " + secrets.get(Secrets.ADMIN) + "' ";
+    }
+
+    private String singleRegionExamples() throws IOException {
+        String authorizedCurl = authorizedCurl();
+        String node = SampleNodes.name(1);
+        String pid = supervisor.pid(node).map(String::valueOf).orElse("PID");
+        String restart = RestartHookServer.url(ports.restartHook(), node, secrets.get(Secrets.RESTART_HOOK));
+        return """
+
+            Things to try in another terminal:
+
+            1. Watch which node serves each request:
+                 while sleep 0.2; do curl -sS %1$s/; done
+            2. Kill a node; no request fails. Check its health, and then restart it:
+                 kill -9 %4$s
+                 %3$s%2$s/api/v1/nodes/%5$s/health
+                 curl -s -X POST '%6$s'
+            3. Start a rolling restart, and follow the progress:
+                 %3$s-X POST %2$s/api/v1/clusters/sample/rolling-restart
+                 %3$s%2$s/api/v1/operations
+            %9$s
+            %10$s
+            API:         %2$s/swagger-ui.html
+            Logs:        %7$s
+            Ctrl-C stops everything; the data stays in %8$s.
+            """.formatted(
+                gatewayUrl(),
+                controlUrl(),
+                authorizedCurl,
+                pid,
+                node,
+                restart,
+                data.file("logs"),
+                data.root(),
+                layout.database() ? databaseExamples(authorizedCurl) : "",
+                connectionHints()).stripTrailing();
+    }
+
+    private String databaseExamples(String authorizedCurl) throws IOException {
+        return """
+
+            4. Watch the ledger, which writes to the PostgreSQL cluster "db", and start a switchover:
+                 tail -f '%3$s'
+                 %2$s-X POST %1$s/api/v1/clusters/db/switchover
+            5. Kill the current primary. A standby takes over, and no acknowledged row is lost. Read the report:
+                 kill -9 "$(head -n 1 '%4$s'/"$(%2$s%1$s/api/v1/clusters/db/primary | sed 's/.*"primary":"\\([^"]*\\)".*/\\1/')"/data/postmaster.pid)"
+                 %2$s%1$s/api/v1/failovers
+            """.formatted(controlUrl(), authorizedCurl, data.log(LedgerProcess.NAME), data.root());
+    }
+
+    private void start(List<ProcessDefinition> definitions) throws IOException, ProcessFailedException {
+        for (ProcessDefinition definition : definitions) {
+            supervisor.start(definition);
+        }
+    }
+
+    private void awaitReady(List<String> names) throws InterruptedException, ProcessFailedException {
+        for (String name : names) {
+            supervisor.awaitReady(name, START_TIMEOUT);
+            progress.print(name + " is ready");
+        }
+    }
+
+    private String gatewayUrl() {
+        return "http://127.0.0.1:" + ports.gateway();
+    }
+
+    private String controlUrl() {
+        return "http://127.0.0.1:" + ports.gatewayControl();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.holdfast.quickstart.control;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A client for the part of the public control API that the quickstart needs. It uses the gateway's API proxy, like any
+ * other client.
+ */
+public final class ControlApiClient {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** Applies to 503 responses. On a busy machine, the store can be slow for seconds. */
+    private static final int MAX_ATTEMPTS = 20;
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+    private static final int SERVICE_UNAVAILABLE = 503;
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final HttpClient client;
+    private final URI control;
+    private final String token;
+    private final Supplier<String> newKey;
+
+    /**
+     * Creates the client.
+     *
+     * @param newKey generates an {@code Idempotency-Key}
+     */
+    public ControlApiClient(HttpClient client, URI control, String token, Supplier<String> newKey) {
+        this.client = client;
+        this.control = control;
+        this.token = token;
+        this.newKey = newKey;
+    }
+
+    /** Returns the resource, or empty if it does not exist. */
+    public Optional<JsonNode> get(String path) throws IOException, InterruptedException {
+        HttpResponse<String> response = send(request(path).GET().build());
+        if (response.statusCode() == 404) {
+            return Optional.empty();
+        }
+        return Optional.of(JSON.readTree(requireSuccess("GET " + path, response).body()));
+    }
+
+    /** Creates or replaces the resource. With {@code version}, succeeds only if that is the current version. */
+    public void put(String path, JsonNode declaration, Optional<Long> version)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request = request(path)
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", newKey.get())
+                .PUT(BodyPublishers.ofString(JSON.writeValueAsString(declaration)));
+        version.ifPresent(number -> request.header("If-Match", "\"" + number + "\""));
+        requireSuccess("PUT " + path, send(request.build()));
+    }
+
+    /** Creates a resource or starts an operation. */
+    public void post(String path, JsonNode document) throws IOException, InterruptedException {
+        HttpRequest request = request(path)
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", newKey.get())
+                .POST(BodyPublishers.ofString(JSON.writeValueAsString(document)))
+                .build();
+        requireSuccess("POST " + path, send(request));
+    }
+
+    /** Retries the request with the same idempotency key while the response is 503. */
+    private HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
+        HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+        for (int attempts = 1; attempts < MAX_ATTEMPTS && response.statusCode() == SERVICE_UNAVAILABLE; attempts++) {
+            new CountDownLatch(1).await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+            response = client.send(request, BodyHandlers.ofString());
+        }
+        return response;
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(control.resolve(path))
+                .timeout(TIMEOUT)
+                .header("Accept", "application/json")
+                .header("Authorization", "Bearer " + token);
+    }
+
+    private static HttpResponse<String> requireSuccess(String description, HttpResponse<String> response)
+            throws IOException {
+        if (response.statusCode() / 100 != 2) {
+            throw new IOException(
+                    description + " failed with status " + response.statusCode() + ": " + response.body());
+        }
+        return response;
+    }
+}

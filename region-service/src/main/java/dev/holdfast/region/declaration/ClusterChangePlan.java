@@ -1,0 +1,107 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * The changes that bring a cluster in line with its declaration.
+ *
+ * @param before the current settings; empty for a new cluster
+ * @param settings the desired settings
+ * @param added new nodes
+ * @param changed existing nodes whose declaration has changed
+ * @param assumedSynchronized unchanged nodes that continue to serve although the cluster gains a synchronization hook
+ * @param removed nodes that are no longer declared
+ */
+public record ClusterChangePlan(
+        Optional<ClusterSettings> before,
+        ClusterSettings settings,
+        List<Node> added,
+        List<NodeChange> changed,
+        List<Node> assumedSynchronized,
+        List<Node> removed) {
+
+    public ClusterChangePlan {
+        added = List.copyOf(added);
+        changed = List.copyOf(changed);
+        assumedSynchronized = List.copyOf(assumedSynchronized);
+        removed = List.copyOf(removed);
+    }
+
+    /** An update to an existing node. */
+    public record NodeChange(Node before, Node after) {
+
+        /** Returns whether the address changes, in which case the health of the node is evaluated from scratch. */
+        public boolean isAddressChange() {
+            return NodeMapper.hasAddressChanged(before, after);
+        }
+    }
+
+    /**
+     * Computes the plan.
+     *
+     * @param declared a declaration that has passed validation
+     * @param dynamicNodes dynamically managed nodes, which are retained although {@code declared} omits them
+     */
+    public static ClusterChangePlan of(
+            ClusterId id,
+            ClusterDeclaration declared,
+            Optional<ClusterState.ClusterSnapshot> existing,
+            Set<NodeId> dynamicNodes) {
+        boolean hookIsNew = declared.synchronization().isPresent()
+                && existing.filter(before ->
+                                before.cluster().settings().synchronization().isEmpty())
+                        .isPresent();
+        UnaryOperator<Node> applyNewHook = hookIsNew
+                ? node -> NodeMapper.withNewSynchronizationHook(
+                        node, existing.flatMap(clusterSnapshot -> clusterSnapshot.healthOf(node.id())))
+                : UnaryOperator.identity();
+        Map<NodeId, Node> unmatched = new LinkedHashMap<>();
+        List<Node> added = new ArrayList<>();
+        List<NodeChange> changed = new ArrayList<>();
+        List<Node> assumedSynchronized = new ArrayList<>();
+        for (Node node : existing.map(ClusterState.ClusterSnapshot::nodes).orElse(List.of())) {
+            if (!dynamicNodes.contains(node.id())) {
+                unmatched.put(node.id(), node);
+            } else if (!applyNewHook.apply(node).equals(node)) {
+                assumedSynchronized.add(applyNewHook.apply(node));
+            }
+        }
+        for (NodeDeclaration declaration : declared.nodes()) {
+            NodeId node = declaration.id().orElseThrow();
+            Optional<Node> before = Optional.ofNullable(unmatched.remove(node));
+            Node desired = NodeMapper.fromDeclaration(node, id, declaration, before);
+            Node after = applyNewHook.apply(desired);
+            if (before.isEmpty()) {
+                added.add(after);
+            } else if (!before.get().equals(desired)) {
+                changed.add(new NodeChange(before.get(), after));
+            } else if (!before.get().equals(after)) {
+                assumedSynchronized.add(after);
+            }
+        }
+        return new ClusterChangePlan(
+                existing.map(clusterSnapshot -> clusterSnapshot.cluster().settings()),
+                declared.settings(),
+                added,
+                changed,
+                assumedSynchronized,
+                List.copyOf(unmatched.values()));
+    }
+
+    public boolean isNoOp() {
+        return before.filter(settings::equals).isPresent() && added.isEmpty() && changed.isEmpty() && removed.isEmpty();
+    }
+}

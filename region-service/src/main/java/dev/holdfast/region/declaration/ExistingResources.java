@@ -1,0 +1,122 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.model.publication.DnsName;
+import dev.holdfast.model.publication.Publication;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterDependencies;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.topology.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The existing resources that a new declaration can reference or conflict with.
+ *
+ * @param zones the zones of each region
+ * @param routes the cluster that owns each route
+ * @param listeners the cluster that owns each gateway port
+ * @param nodes the cluster that owns each node
+ * @param httpClusters the clusters that serve HTTP
+ * @param published the cluster that owns each published name
+ * @param dependencies the health check dependencies of each cluster
+ * @param dynamicNodes the dynamically managed nodes of the cluster being validated, which its declaration omits; none of
+ *     them is a spare
+ */
+public record ExistingResources(
+        Map<RegionId, List<ZoneId>> zones,
+        Map<RouteKey, ClusterId> routes,
+        Map<Integer, ClusterId> listeners,
+        Map<NodeId, ClusterId> nodes,
+        Set<ClusterId> httpClusters,
+        Map<String, ClusterId> published,
+        Map<ClusterId, List<ClusterId>> dependencies,
+        Set<NodeId> dynamicNodes) {
+
+    public ExistingResources {
+        zones = Map.copyOf(zones);
+        routes = Map.copyOf(routes);
+        listeners = Map.copyOf(listeners);
+        nodes = Map.copyOf(nodes);
+        httpClusters = Set.copyOf(httpClusters);
+        published = Map.copyOf(published);
+        dependencies = Map.copyOf(dependencies);
+        dynamicNodes = Set.copyOf(dynamicNodes);
+    }
+
+    public static ExistingResources of(List<Region> regions, List<Cluster> clusters, List<Node> nodes) {
+        Map<RegionId, List<ZoneId>> zones = new HashMap<>();
+        regions.forEach(region -> zones.put(region.id(), region.zones()));
+        Map<RouteKey, ClusterId> routes = new HashMap<>();
+        clusters.forEach(
+                cluster -> cluster.settings().routes().forEach(route -> routes.put(RouteKey.of(route), cluster.id())));
+        Map<Integer, ClusterId> listeners = new HashMap<>();
+        clusters.forEach(cluster -> cluster.settings()
+                .postgresql()
+                .ifPresent(postgresql ->
+                        postgresql.listeners().ports().forEach(port -> listeners.put(port, cluster.id()))));
+        Map<NodeId, ClusterId> owners = new HashMap<>();
+        nodes.forEach(node -> owners.put(node.id(), node.cluster()));
+        Map<String, ClusterId> published = new HashMap<>();
+        clusters.forEach(cluster -> cluster.settings()
+                .publish()
+                .ifPresent(publish -> publishedNames(publish).forEach(name -> published.put(name, cluster.id()))));
+        Set<ClusterId> httpClusters = clusters.stream()
+                .filter(cluster -> cluster.settings().postgresql().isEmpty())
+                .map(Cluster::id)
+                .collect(Collectors.toSet());
+        Map<ClusterId, List<ClusterId>> dependencies = clusters.stream()
+                .collect(Collectors.toMap(
+                        Cluster::id, cluster -> cluster.settings().check().dependsOn()));
+        return new ExistingResources(zones, routes, listeners, owners, httpClusters, published, dependencies, Set.of());
+    }
+
+    public ExistingResources withDynamicNodes(Set<NodeId> nodes) {
+        return new ExistingResources(
+                zones, routes, listeners, this.nodes, httpClusters, published, dependencies, nodes);
+    }
+
+    /** Returns whether the health check of {@code cluster} depends on {@code other}, directly or transitively. */
+    boolean dependsOn(ClusterId cluster, ClusterId other) {
+        return ClusterDependencies.of(cluster, id -> dependencies.getOrDefault(id, List.of()))
+                .contains(other);
+    }
+
+    private static Stream<String> publishedNames(Publication publish) {
+        return Stream.concat(
+                publish.dns().stream().flatMap(dns -> publishedNames(dns).stream()),
+                publish.kubernetes().stream().flatMap(kubernetes -> publishedNames(kubernetes).stream()));
+    }
+
+    /** Returns the DNS names, which no other cluster can use. */
+    static List<String> publishedNames(Publication.Dns dns) {
+        return dns.names().stream().map(DnsName::value).toList();
+    }
+
+    /** Returns the Service names, which no other cluster can use, in a form that cannot collide with a DNS name. */
+    static List<String> publishedNames(Publication.Kubernetes kubernetes) {
+        return kubernetes.services().stream()
+                .map(service -> kubernetes.namespace() + "/" + service)
+                .toList();
+    }
+
+    /**
+     * The identity of a route: {@code /shop} and {@code /shop/} match the same requests. {@link RoutePathNormalizer} rules out
+     * all other equivalent spellings.
+     */
+    public record RouteKey(String host, String pathPrefix) {
+
+        public static RouteKey of(Route route) {
+            String prefix = route.pathPrefix();
+            return new RouteKey(route.host(), prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import java.util.Optional;
+
+/** Converts between nodes and their declarations. */
+public final class NodeMapper {
+
+    private NodeMapper() {}
+
+    /**
+     * Builds the node that results from a declaration. A new node, or one with a new address, must synchronize first.
+     * If the declaration omits the admin state, an existing node retains its state and a new node is enabled.
+     */
+    public static Node fromDeclaration(
+            NodeId id, ClusterId cluster, NodeDeclaration declaration, Optional<Node> existing) {
+        AdminState before = existing.map(Node::adminState).orElse(AdminState.ENABLED);
+        Optional<Long> synchronizedIn = existing.filter(node -> node.address().equals(declaration.address()))
+                .flatMap(Node::synchronizedIn);
+        Node declared = new Node(
+                id,
+                cluster,
+                declaration.region(),
+                declaration.zone(),
+                declaration.address(),
+                declaration.weight(),
+                declaration.failover(),
+                declaration.labels(),
+                before,
+                synchronizedIn,
+                existing.map(Node::version).orElse(Revision.NONE));
+        return declared.transitionTo(declaration.adminState().orElse(before));
+    }
+
+    /**
+     * Returns the node after its cluster gains a synchronization hook. A serving node continues to serve in its current
+     * incarnation; the hook is called for its next incarnation.
+     */
+    static Node withNewSynchronizationHook(Node node, Optional<NodeHealth> health) {
+        return health.filter(verdict -> node.synchronizedIn().isPresent() && verdict.routable())
+                .map(verdict -> node.withSynchronizedIn(Optional.of(verdict.incarnation())))
+                .orElse(node);
+    }
+
+    /**
+     * Returns whether the address differs, in which case the verdict on {@code before} does not apply to {@code after}.
+     */
+    public static boolean hasAddressChanged(Node before, Node after) {
+        return !before.address().equals(after.address());
+    }
+
+    /** Returns a standalone declaration of the node. Omits the admin state, which operators set separately. */
+    public static NodeDeclaration toDeclaration(Node node) {
+        return toDeclaration(node, Optional.of(node.cluster()), Optional.empty());
+    }
+
+    /**
+     * Returns the declaration of the node within its cluster. Omits the admin state, which operators set separately.
+     */
+    public static NodeDeclaration toNestedDeclaration(Node node) {
+        return toDeclaration(node, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a declaration with every field set. */
+    public static NodeDeclaration toFullDeclaration(Node node) {
+        return toDeclaration(node, Optional.of(node.cluster()), Optional.of(node.adminState()));
+    }
+
+    private static NodeDeclaration toDeclaration(
+            Node node, Optional<ClusterId> cluster, Optional<AdminState> adminState) {
+        return new NodeDeclaration(
+                Optional.of(node.id()),
+                cluster,
+                node.region(),
+                node.zone(),
+                node.address(),
+                node.weight(),
+                node.labels(),
+                adminState,
+                node.failover().agent(),
+                node.failover().priority(),
+                node.failover().nofailover(),
+                node.failover().spare(),
+                node.failover().tier());
+    }
+}

@@ -1,0 +1,154 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.ZoneId;
+import java.net.Inet6Address;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Validates node declarations, standalone or within a cluster declaration, beyond their field-level constraints. */
+public final class NodeValidator {
+
+    /** Same as the limit on the node list of a cluster declaration. */
+    static final int MAX_NODES = 5000;
+
+    private NodeValidator() {}
+
+    /** Validates the nodes of a cluster declaration. */
+    static void checkAll(
+            ClusterId cluster,
+            List<NodeDeclaration> nodes,
+            ExistingResources existingResources,
+            Violations violations) {
+        Set<NodeId> ids = new HashSet<>();
+        Map<Endpoint, String> addresses = new HashMap<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeDeclaration node = nodes.get(i);
+            if (node == null) {
+                continue;
+            }
+            String prefix = "nodes[" + i + "].";
+            if (node.id().isEmpty()) {
+                violations.add(prefix + "id", "is required");
+            } else if (!ids.add(node.id().get())) {
+                violations.add(prefix + "id", "must be unique; " + node.id().get() + " is listed more than once");
+            }
+            node.cluster()
+                    .filter(given -> !given.equals(cluster))
+                    .ifPresent(given -> violations.add(
+                            prefix + "cluster",
+                            "must match the enclosing cluster, " + cluster + " (got " + given + ")"));
+            node.id().ifPresent(id -> checkOwner(prefix + "id", id, cluster, existingResources, violations));
+            if (node.address() != null) {
+                String field = prefix + "address";
+                String first = addresses.putIfAbsent(normalize(node.address()), field);
+                if (first != null) {
+                    violations.add(field, "duplicates " + first);
+                }
+            }
+            checkNode(prefix, node, existingResources, violations);
+        }
+    }
+
+    /**
+     * Validates a standalone node declaration against {@code peers}, which can include the stored version of the node.
+     */
+    public static void check(
+            NodeId id,
+            NodeDeclaration node,
+            List<Node> peers,
+            ExistingResources existingResources,
+            Violations violations) {
+        node.id()
+                .filter(given -> !given.equals(id))
+                .ifPresent(given ->
+                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
+        if (node.cluster().isEmpty()) {
+            violations.add("cluster", "is required");
+        }
+        node.cluster().ifPresent(cluster -> checkOwner("cluster", id, cluster, existingResources, violations));
+        List<Node> others = peers.stream().filter(peer -> !peer.id().equals(id)).toList();
+        if (others.size() >= MAX_NODES) {
+            violations.add("cluster", "already has the maximum of " + MAX_NODES + " nodes");
+        }
+        if (node.address() != null) {
+            others.stream()
+                    .filter(peer -> normalize(peer.address()).equals(normalize(node.address())))
+                    .findFirst()
+                    .ifPresent(peer -> violations.add("address", "is already used by node " + peer.id()));
+        }
+        checkNode("", node, existingResources, violations);
+    }
+
+    private static void checkNode(
+            String prefix, NodeDeclaration node, ExistingResources existingResources, Violations violations) {
+        TextValidator.checkLabels(prefix + "labels", node.labels(), violations);
+        checkLocality(prefix, node.region(), node.zone(), existingResources, violations);
+        if (node.address() != null && !isWellFormed(node.address())) {
+            violations.add(prefix + "address", "must contain a valid IPv6 address between the brackets");
+        }
+        node.agent()
+                .filter(agent -> !isWellFormed(agent))
+                .ifPresent(any ->
+                        violations.add(prefix + "agent", "must contain a valid IPv6 address between the brackets"));
+    }
+
+    /**
+     * Returns false for a malformed IPv6 literal. Host names are not resolved here; health checks detect those that do
+     * not exist.
+     */
+    private static boolean isWellFormed(Endpoint address) {
+        if (!address.urlHost().startsWith("[")) {
+            return true;
+        }
+        try {
+            Inet6Address.ofLiteral(address.host());
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static void checkLocality(
+            String prefix,
+            @Nullable RegionId region,
+            @Nullable ZoneId zone,
+            ExistingResources existingResources,
+            Violations violations) {
+        if (region == null) {
+            return;
+        }
+        List<ZoneId> zones = existingResources.zones().get(region);
+        if (zones == null) {
+            violations.add(prefix + "region", "region " + region + " is not declared; declare it first");
+        } else if (zone != null && !zones.contains(zone)) {
+            violations.add(prefix + "zone", "region " + region + " has no zone " + zone + "; its zones are " + zones);
+        }
+    }
+
+    private static void checkOwner(
+            String field, NodeId id, ClusterId cluster, ExistingResources existingResources, Violations violations) {
+        ClusterId owner = existingResources.nodes().get(id);
+        if (owner != null && !owner.equals(cluster)) {
+            violations.addConflict(
+                    ProblemCode.NODE_IN_OTHER_CLUSTER,
+                    field,
+                    "node " + id + " belongs to cluster " + owner + "; delete it from that cluster first");
+        }
+    }
+
+    static Endpoint normalize(Endpoint address) {
+        return new Endpoint(address.host().toLowerCase(Locale.ROOT), address.port());
+    }
+}

@@ -1,0 +1,221 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.FailoverPolicy.Durability;
+import dev.holdfast.model.replication.PostgresSettings;
+import dev.holdfast.model.replication.ServerParameters;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.CheckType;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Redundancy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Validates PostgreSQL clusters, and rejects PostgreSQL-only fields in other clusters and their nodes. */
+public final class PostgresValidator {
+
+    private PostgresValidator() {}
+
+    /** Validates a cluster declaration. */
+    static void check(
+            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+        Optional<PostgresSettings> postgresql = declared.postgresql();
+        checkRedundancy(
+                declared.redundancy(),
+                postgresql.isPresent(),
+                declared.webhook().isPresent(),
+                violations);
+        checkAgents(declared.nodes(), postgresql.isPresent(), violations);
+        if (postgresql.isEmpty()) {
+            return;
+        }
+        rejectIf(
+                !declared.routes().isEmpty(),
+                "routes",
+                "is not supported in a PostgreSQL cluster, whose clients "
+                        + "connect through postgresql.listeners; remove it",
+                violations);
+        rejectIf(
+                declared.synchronization().isPresent(),
+                "synchronization",
+                "is not supported in a PostgreSQL cluster, whose nodes are " + "synchronized by replication; remove it",
+                violations);
+        rejectIf(
+                declared.restart().isPresent(),
+                "restart",
+                "is not supported in a PostgreSQL cluster, whose nodes are" + " restarted by their agents; remove it",
+                violations);
+        checkHealthCheck(declared.check(), violations);
+        checkPolicy(postgresql.get().failover(), declared.nodes().size(), violations);
+        ConsistencyCheckValidator.check(
+                "postgresql.failover.verification.checks",
+                postgresql.get().failover().verification().checks(),
+                violations);
+        checkListeners(id, postgresql.get().listeners(), existingResources, violations);
+        postgresql.get().parameters().forEach((name, value) -> {
+            String field = "postgresql.parameters." + name;
+            if (value != null) {
+                ServerParameters.rejectionReason(name, value).ifPresent(reason -> violations.add(field, reason));
+                rejectIf(!VisibleText.isVisible(value), field, VisibleText.MESSAGE, violations);
+            }
+        });
+    }
+
+    /**
+     * Validates a standalone node declaration against {@code cluster}, which can include the stored version of the
+     * node.
+     */
+    public static void check(
+            NodeId id, NodeDeclaration node, ClusterState.ClusterSnapshot cluster, Violations violations) {
+        checkAgent("", node, cluster.cluster().settings().postgresql().isPresent(), violations);
+        node.agent()
+                .flatMap(agent -> cluster.nodes().stream()
+                        .filter(peer -> !peer.id().equals(id)
+                                && peer.failover()
+                                        .agent()
+                                        .map(NodeValidator::normalize)
+                                        .filter(NodeValidator.normalize(agent)::equals)
+                                        .isPresent())
+                        .findFirst())
+                .ifPresent(peer -> violations.add("agent", "is already used by node " + peer.id()));
+    }
+
+    private static void checkRedundancy(
+            Redundancy redundancy, boolean postgresql, boolean webhook, Violations violations) {
+        rejectIf(
+                postgresql && redundancy != Redundancy.ACTIVE_PASSIVE,
+                "redundancy",
+                "must be ACTIVE_PASSIVE when postgresql is set (got " + redundancy + "); remove it",
+                violations);
+        rejectIf(
+                !postgresql && !webhook && redundancy == Redundancy.ACTIVE_PASSIVE,
+                "redundancy",
+                "ACTIVE_PASSIVE requires postgresql or webhook; add \"postgresql\": {}, "
+                        + "add webhook with fence and promote, or remove this field",
+                violations);
+    }
+
+    private static void checkAgents(List<NodeDeclaration> nodes, boolean postgresql, Violations violations) {
+        Map<Endpoint, String> agents = new HashMap<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeDeclaration node = nodes.get(i);
+            if (node == null) {
+                continue;
+            }
+            String prefix = "nodes[" + i + "].";
+            checkAgent(prefix, node, postgresql, violations);
+            node.agent().ifPresent(agent -> {
+                String first = agents.putIfAbsent(NodeValidator.normalize(agent), prefix + "agent");
+                rejectIf(first != null, prefix + "agent", "duplicates " + first, violations);
+            });
+        }
+    }
+
+    private static void checkAgent(String prefix, NodeDeclaration node, boolean postgresql, Violations violations) {
+        String field = prefix + "agent";
+        rejectIf(
+                postgresql && node.agent().isEmpty(),
+                field,
+                "is required for a PostgreSQL node; set the host:port of its agent",
+                violations);
+        rejectIf(
+                !postgresql && node.agent().isPresent(),
+                field,
+                "applies only to nodes of a PostgreSQL cluster, and this "
+                        + "cluster does not set \"postgresql\"; remove it",
+                violations);
+        rejectIf(
+                node.address() != null
+                        && node.agent()
+                                .map(NodeValidator::normalize)
+                                .filter(NodeValidator.normalize(node.address())::equals)
+                                .isPresent(),
+                field,
+                "must differ from the node address, where PostgreSQL listens; use the port of the agent",
+                violations);
+    }
+
+    private static void checkHealthCheck(HealthCheck check, Violations violations) {
+        rejectIf(
+                check.type() != CheckType.POSTGRESQL
+                        && check.type() != CheckType.TCP
+                        && check.port().isEmpty(),
+                "check.type",
+                "must be POSTGRESQL or TCP on the PostgreSQL port (got " + check.type()
+                        + "); change it, or set check.port to a service that supports this protocol",
+                violations);
+        rejectIf(
+                check.postgresql().isPresent(),
+                "check.postgresql",
+                "applies only to servers that Holdfast does not manage; in this "
+                        + "cluster the agents report role and lag, so remove it",
+                violations);
+    }
+
+    private static void checkPolicy(FailoverPolicy policy, int nodes, Violations violations) {
+        rejectIf(
+                policy.durability() == Durability.ASYNC
+                        && policy.timing()
+                                        .leaseMargin()
+                                        .compareTo(policy.timing().lease())
+                                >= 0,
+                "postgresql.failover.timing.leaseMargin",
+                "must be shorter than lease, because it only compensates for clock drift",
+                violations);
+        rejectIf(
+                policy.durability() == Durability.FENCE,
+                "postgresql.failover.durability",
+                "FENCE applies only to webhook clusters; use QUORUM or remove this field",
+                violations);
+        int standbys = policy.synchronousStandbys();
+        rejectIf(
+                policy.durability() == Durability.QUORUM && standbys > nodes - 1,
+                "postgresql.failover.synchronousStandbys",
+                "requires " + (standbys + 1) + " nodes (the primary and " + standbys
+                        + " to acknowledge writes), but the cluster has " + nodes + "; add nodes or lower this value",
+                violations);
+    }
+
+    private static void checkListeners(
+            ClusterId id,
+            PostgresSettings.Listeners listeners,
+            ExistingResources existingResources,
+            Violations violations) {
+        rejectIf(
+                listeners.readWrite().isPresent() && listeners.readWrite().equals(listeners.readOnly()),
+                "postgresql.listeners.readOnly",
+                "must differ from the readWrite port",
+                violations);
+        checkPort(id, "postgresql.listeners.readWrite", listeners.readWrite(), existingResources, violations);
+        checkPort(id, "postgresql.listeners.readOnly", listeners.readOnly(), existingResources, violations);
+    }
+
+    private static void checkPort(
+            ClusterId id,
+            String field,
+            Optional<Integer> port,
+            ExistingResources existingResources,
+            Violations violations) {
+        port.map(existingResources.listeners()::get)
+                .filter(owner -> !owner.equals(id))
+                .ifPresent(owner -> violations.addConflict(
+                        ProblemCode.LISTENER_TAKEN,
+                        field,
+                        "port " + port.get() + " is already used by cluster " + owner + "; choose another port"));
+    }
+
+    private static void rejectIf(boolean violated, String field, String message, Violations violations) {
+        if (violated) {
+            violations.add(field, message);
+        }
+    }
+}

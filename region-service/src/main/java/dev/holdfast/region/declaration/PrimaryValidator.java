@@ -1,0 +1,151 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.replication.PostgresSettings;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.NodeRole;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Protects a cluster that has a primary: its kind cannot change, and the primary cannot be moved, removed or taken out
+ * of service before a switchover.
+ */
+public final class PrimaryValidator {
+
+    private static final String SWITCHOVER_HINT = "; switch over to another node first";
+
+    private PrimaryValidator() {}
+
+    /** Validates a new declaration of an existing cluster. */
+    public static void check(
+            ClusterState.ClusterSnapshot existing, ClusterDeclaration declared, Violations violations) {
+        ClusterSettings settings = existing.cluster().settings();
+        checkKind(
+                "postgresql",
+                settings.postgresql().isPresent(),
+                declared.postgresql().isPresent(),
+                violations);
+        checkWebhook(settings, declared, violations);
+        List<NodeDeclaration> nodes = declared.nodes();
+        for (Node node : existing.nodes()) {
+            if (existing.roleOf(node.id()) != NodeRole.PRIMARY) {
+                continue;
+            }
+            int index = indexOf(node.id(), nodes);
+            if (index < 0) {
+                violations.addConflict(
+                        ProblemCode.NODE_IS_PRIMARY,
+                        "nodes",
+                        "must include " + node.id() + ", which is the primary" + SWITCHOVER_HINT);
+            } else {
+                check(node, nodes.get(index), "nodes[" + index + "].", violations);
+            }
+        }
+    }
+
+    /** A webhook that only activates spares can be added or removed, because the spares continue to serve traffic. */
+    private static void checkWebhook(ClusterSettings existing, ClusterDeclaration declared, Violations violations) {
+        if (existing.webhook().isPresent()
+                && declared.webhook().isPresent()
+                && existing.redundancy() != declared.redundancy()) {
+            violations.addConflict(
+                    ProblemCode.WRONG_KIND_OF_CLUSTER,
+                    "redundancy",
+                    "cannot be changed in a cluster that sets webhook; delete the cluster first");
+        } else {
+            checkKind(
+                    "webhook",
+                    existing.routesToPrimaryOnly(),
+                    declared.webhook().isPresent() && declared.failover().isPresent(),
+                    violations);
+        }
+    }
+
+    private static void checkKind(String field, boolean existing, boolean declared, Violations violations) {
+        if (existing != declared) {
+            violations.addConflict(
+                    ProblemCode.WRONG_KIND_OF_CLUSTER,
+                    field,
+                    existing
+                            ? "cannot be removed from an existing cluster; delete the cluster first"
+                            : "cannot be added to an existing cluster of another kind; delete the cluster first");
+        }
+    }
+
+    /** Validates the declaration of one node of the cluster. The node can be new. */
+    public static void check(
+            ClusterState.ClusterSnapshot cluster, NodeId id, NodeDeclaration declared, Violations violations) {
+        cluster.nodes().stream()
+                .filter(node -> node.id().equals(id) && cluster.roleOf(id) == NodeRole.PRIMARY)
+                .forEach(node -> check(node, declared, "", violations));
+    }
+
+    /** Validates the admin state that an operator requests for one node of the cluster. */
+    public static void check(
+            ClusterState.ClusterSnapshot cluster, Node node, AdminState desired, Violations violations) {
+        if (cluster.roleOf(node.id()) == NodeRole.PRIMARY) {
+            checkAdminState(node, desired, "", violations);
+        }
+    }
+
+    /** Throws a {@code ProblemException} if the node cannot be deleted. */
+    public static void requireDeletable(ClusterState.ClusterSnapshot cluster, Node node) {
+        if (cluster.roleOf(node.id()) == NodeRole.PRIMARY) {
+            throw new ProblemException(
+                    ProblemCode.NODE_IS_PRIMARY,
+                    "Node " + node.id() + " is the primary of cluster "
+                            + cluster.cluster().id() + SWITCHOVER_HINT + ", or delete the entire cluster.");
+        }
+        Optional<PostgresSettings> postgresql = cluster.cluster().settings().postgresql();
+        int standbysLeft = cluster.nodes().size() - 2;
+        if (postgresql
+                .filter(settings -> standbysLeft < settings.failover().synchronousStandbys())
+                .isPresent()) {
+            throw new ProblemException(
+                    ProblemCode.CLUSTER_NOT_READY,
+                    ("Deleting node %s would leave cluster %s with too few nodes for %d synchronous "
+                                    + "standbys; add a node or lower postgresql.failover.synchronousStandbys first.")
+                            .formatted(
+                                    node.id(),
+                                    cluster.cluster().id(),
+                                    postgresql.get().failover().synchronousStandbys()));
+        }
+    }
+
+    private static void check(Node primary, NodeDeclaration declared, String prefix, Violations violations) {
+        if (declared.address() != null && !declared.address().equals(primary.address())) {
+            violations.addConflict(
+                    ProblemCode.NODE_IS_PRIMARY,
+                    prefix + "address",
+                    "cannot be changed while " + primary.id() + " is the primary" + SWITCHOVER_HINT);
+        }
+        declared.adminState().ifPresent(desired -> checkAdminState(primary, desired, prefix, violations));
+    }
+
+    private static void checkAdminState(Node primary, AdminState desired, String prefix, Violations violations) {
+        if (desired != AdminState.ENABLED && desired != primary.adminState()) {
+            violations.addConflict(
+                    ProblemCode.NODE_IS_PRIMARY,
+                    prefix + "adminState",
+                    "cannot be " + desired + " while " + primary.id() + " is the primary" + SWITCHOVER_HINT);
+        }
+    }
+
+    private static int indexOf(NodeId id, List<NodeDeclaration> nodes) {
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeDeclaration node = nodes.get(i);
+            if (node != null && node.id().filter(id::equals).isPresent()) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,149 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.publication.DnsName;
+import dev.holdfast.model.publication.IpAddress;
+import dev.holdfast.model.publication.Publication;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.Redundancy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Validates a cluster that publishes its endpoints in DNS or Kubernetes. */
+public final class PublicationValidator {
+
+    /** Names with this label are reserved for ownership records, which identify the published cluster and state. */
+    private static final String RESERVED_LABEL = "._holdfast.";
+
+    private PublicationValidator() {}
+
+    /** Validates a cluster declaration. */
+    static void check(
+            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+        if (declared.publish().isEmpty()) {
+            return;
+        }
+        Publication publish = declared.publish().get();
+        boolean hasPrimary = declared.redundancy() == Redundancy.ACTIVE_PASSIVE;
+        rejectIf(
+                !hasPrimary && publish.kubernetes().isPresent(),
+                "publish.kubernetes",
+                "applies only to clusters with a primary, but this cluster is " + declared.redundancy() + "; remove it",
+                violations);
+        publish.dns().ifPresent(dns -> checkKind(dns, hasPrimary, violations));
+        publish.dns().ifPresent(dns -> check(id, dns, existingResources, violations));
+        publish.kubernetes().ifPresent(kubernetes -> check(id, kubernetes, existingResources, violations));
+        List<NodeDeclaration> nodes = declared.nodes();
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i) != null) {
+                checkAddress("nodes[" + i + "].address", nodes.get(i).address(), violations);
+            }
+        }
+    }
+
+    /** Validates a standalone node declaration against {@code cluster}. */
+    public static void check(NodeDeclaration node, Cluster cluster, Violations violations) {
+        if (cluster.settings().publish().isPresent()) {
+            checkAddress("address", node.address(), violations);
+        }
+    }
+
+    private static void check(
+            ClusterId id, Publication.Dns dns, ExistingResources existingResources, Violations violations) {
+        String field = "publish.dns";
+        rejectIf(
+                !dns.ttl().equals(Duration.ofSeconds(dns.ttl().toSeconds())),
+                field + ".ttl",
+                "must be a whole number of seconds",
+                violations);
+        dns.primary().ifPresent(name -> checkName(field + ".primary", dns.zone(), name, violations));
+        dns.standbys().ifPresent(name -> checkName(field + ".standbys", dns.zone(), name, violations));
+        dns.nodes().ifPresent(name -> checkName(field + ".nodes", dns.zone(), name, violations));
+        ExistingResources.publishedNames(dns)
+                .forEach(name -> checkNameAvailable(field, id, name, existingResources, violations));
+    }
+
+    private static void checkKind(Publication.Dns dns, boolean hasPrimary, Violations violations) {
+        String field = "publish.dns";
+        if (hasPrimary) {
+            checkNames(field, dns.primary(), dns.standbys(), violations);
+            rejectIf(
+                    dns.nodes().isPresent(),
+                    field + ".nodes",
+                    "applies only to clusters without a primary; set primary, standbys or both instead",
+                    violations);
+        } else {
+            rejectIf(
+                    dns.nodes().isEmpty()
+                            || dns.primary().isPresent()
+                            || dns.standbys().isPresent(),
+                    field,
+                    "must set nodes, and neither primary nor standbys, in a cluster without a primary",
+                    violations);
+        }
+    }
+
+    private static void check(
+            ClusterId id,
+            Publication.Kubernetes kubernetes,
+            ExistingResources existingResources,
+            Violations violations) {
+        String field = "publish.kubernetes";
+        checkNames(field, kubernetes.primary(), kubernetes.standbys(), violations);
+        ExistingResources.publishedNames(kubernetes)
+                .forEach(name -> checkNameAvailable(field, id, name, existingResources, violations));
+    }
+
+    private static void checkNames(String field, Optional<?> primary, Optional<?> standbys, Violations violations) {
+        rejectIf(primary.isEmpty() && standbys.isEmpty(), field, "must set primary, standbys or both", violations);
+        rejectIf(
+                primary.isPresent() && primary.equals(standbys),
+                field + ".standbys",
+                "must differ from the name in primary",
+                violations);
+    }
+
+    private static void checkName(String field, DnsName zone, DnsName name, Violations violations) {
+        // Field-level validation reports a missing zone; without one there is nothing to compare.
+        rejectIf(
+                zone != null && !name.isSubdomainOf(zone),
+                field,
+                "must be a subdomain of the zone " + zone + " (got " + name + ")",
+                violations);
+        rejectIf(
+                ("." + name).contains(RESERVED_LABEL),
+                field,
+                "must not contain the label _holdfast, which is reserved for ownership records",
+                violations);
+    }
+
+    private static void checkNameAvailable(
+            String field, ClusterId id, String name, ExistingResources existingResources, Violations violations) {
+        ClusterId owner = existingResources.published().get(name);
+        if (owner != null && !owner.equals(id)) {
+            violations.addConflict(
+                    ProblemCode.PUBLISHED_NAME_TAKEN,
+                    field,
+                    "the name " + name + " is already published for cluster " + owner + "; choose another name");
+        }
+    }
+
+    private static void checkAddress(String field, Endpoint address, Violations violations) {
+        rejectIf(
+                address != null && IpAddress.of(address).isEmpty(),
+                field,
+                "must be an IP address and port, because the cluster " + "publishes its endpoints (see publish)",
+                violations);
+    }
+
+    private static void rejectIf(boolean violated, String field, String message, Violations violations) {
+        if (violated) {
+            violations.add(field, message);
+        }
+    }
+}

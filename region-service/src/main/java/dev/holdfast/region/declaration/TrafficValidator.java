@@ -1,0 +1,68 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.model.topology.NodeTls;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.Optional;
+
+/** Validates the cache, mirror, protocol and TLS settings of a cluster. */
+final class TrafficValidator {
+
+    private static final String ONLY_HTTP = "applies only to HTTP clusters, not to PostgreSQL clusters; remove it";
+
+    private TrafficValidator() {}
+
+    static void check(
+            ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+        if (declared.postgresql().isPresent()) {
+            declared.cache().ifPresent(cache -> violations.add("cache", ONLY_HTTP));
+            declared.mirror().ifPresent(mirror -> violations.add("mirror", ONLY_HTTP));
+            declared.tls().ifPresent(tls -> violations.add("tls", ONLY_HTTP));
+            if (declared.protocol() != NodeProtocol.HTTP1) {
+                violations.add("protocol", ONLY_HTTP);
+            }
+            return;
+        }
+        declared.tls().ifPresent(tls -> checkTls(declared.protocol(), tls, violations));
+        declared.mirror()
+                .flatMap(mirror -> Optional.ofNullable(mirror.cluster()))
+                .ifPresent(mirror -> checkMirror(id, mirror, existingResources, violations));
+    }
+
+    private static void checkTls(NodeProtocol protocol, NodeTls tls, Violations violations) {
+        if (protocol != NodeProtocol.HTTPS) {
+            violations.add("tls", "applies only when protocol is HTTPS (got " + protocol + ")");
+        }
+        if (tls.ca().isPresent() && !isPemCertificateList(tls.ca().get())) {
+            violations.add("tls.ca", "must contain one or more PEM-encoded certificates");
+        }
+    }
+
+    private static boolean isPemCertificateList(String pem) {
+        try (InputStream text = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))) {
+            return !CertificateFactory.getInstance("X.509")
+                    .generateCertificates(text)
+                    .isEmpty();
+        } catch (CertificateException | IOException e) {
+            return false;
+        }
+    }
+
+    private static void checkMirror(
+            ClusterId id, ClusterId mirror, ExistingResources existingResources, Violations violations) {
+        if (mirror.equals(id)) {
+            violations.add("mirror.cluster", "must not reference the cluster itself");
+        } else if (!existingResources.httpClusters().contains(mirror)) {
+            violations.add(
+                    "mirror.cluster",
+                    "cluster " + mirror + " is not declared or does not serve HTTP; declare an HTTP cluster first");
+        }
+    }
+}

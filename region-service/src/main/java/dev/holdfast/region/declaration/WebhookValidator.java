@@ -1,0 +1,118 @@
+package dev.holdfast.region.declaration;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.util.Objects;
+
+/** Validates a cluster whose nodes are fenced and promoted through HTTP webhooks. */
+final class WebhookValidator {
+
+    private static final String EXAMPLE_URL = "http://10.0.0.1:9900/fence/{node}";
+
+    private WebhookValidator() {}
+
+    static void check(ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
+        declared.webhook().ifPresent(settings -> check(declared, settings, existingResources, violations));
+    }
+
+    private static void check(
+            ClusterDeclaration declared,
+            WebhookSettings settings,
+            ExistingResources existingResources,
+            Violations violations) {
+        rejectIf(
+                declared.postgresql().isPresent(),
+                "webhook",
+                "cannot be combined with postgresql, whose agents perform fencing and promotion",
+                violations);
+        switch (declared.redundancy()) {
+            case ACTIVE_PASSIVE -> checkWithPrimary(declared, settings, existingResources, violations);
+            case N_PLUS_ONE -> checkWithSpares(settings, violations);
+            case ACTIVE_ACTIVE ->
+                violations.add(
+                        "redundancy",
+                        "must be ACTIVE_PASSIVE or N_PLUS_ONE when webhook is set (got ACTIVE_ACTIVE); remove it");
+        }
+        settings.fence().ifPresent(url -> HookValidator.checkUrl("webhook.fence", url, EXAMPLE_URL, violations));
+        HookValidator.checkUrl("webhook.promote", settings.promote(), EXAMPLE_URL, violations);
+        settings.verify().ifPresent(url -> HookValidator.checkUrl("webhook.verify", url, EXAMPLE_URL, violations));
+        settings.rejoin().ifPresent(url -> HookValidator.checkUrl("webhook.rejoin", url, EXAMPLE_URL, violations));
+        HookValidator.check("webhook", settings.failover(), violations);
+        boolean hasFence = settings.fence().isPresent();
+        Duration limit =
+                hasFence ? settings.timing().fence() : settings.timing().promote();
+        rejectIf(
+                settings.timeout().compareTo(limit.dividedBy(2)) > 0,
+                "webhook.timeout",
+                "must be at most half of webhook.timing." + (hasFence ? "fence" : "promote")
+                        + ", so that a failed call can be retried",
+                violations);
+    }
+
+    private static void checkWithPrimary(
+            ClusterDeclaration declared,
+            WebhookSettings settings,
+            ExistingResources existingResources,
+            Violations violations) {
+        rejectIf(
+                settings.fence().isEmpty(),
+                "webhook.fence",
+                "is required, because two nodes could be active without "
+                        + "fencing; only a cluster with spares can omit it",
+                violations);
+        rejectIf(
+                declared.synchronization().isPresent(),
+                "synchronization",
+                "is not supported in an active-passive cluster, whose nodes are"
+                        + " synchronized by webhook.rejoin; remove it",
+                violations);
+        rejectIf(
+                declared.restart().isPresent(),
+                "restart",
+                "is not supported in an active-passive cluster, because this "
+                        + "version does not restart its nodes; remove it",
+                violations);
+        settings.primary()
+                .filter(primary -> !isListed(primary, declared)
+                        && !existingResources.dynamicNodes().contains(primary))
+                .ifPresent(primary -> violations.add(
+                        "webhook.primary", "must be the ID of a node in this cluster (got " + primary + ")"));
+    }
+
+    private static void checkWithSpares(WebhookSettings settings, Violations violations) {
+        rejectIf(
+                settings.fence().isPresent() && settings.rejoin().isEmpty(),
+                "webhook.rejoin",
+                "is required when webhook.fence is set; otherwise a fenced node would never serve again",
+                violations);
+        rejectIf(
+                settings.primary().isPresent(),
+                "webhook.primary",
+                "applies only to active-passive clusters; in this cluster all"
+                        + " non-spare nodes are active, so remove it",
+                violations);
+        rejectIf(
+                !settings.flapping().equals(FailoverPolicy.Flapping.DEFAULT),
+                "webhook.flapping",
+                "applies only to active-passive clusters; in this cluster "
+                        + "spares.stabilization prevents flapping, so remove it",
+                violations);
+    }
+
+    private static boolean isListed(NodeId node, ClusterDeclaration declared) {
+        return declared.nodes().stream()
+                .filter(Objects::nonNull)
+                .map(NodeDeclaration::id)
+                .anyMatch(id -> id.filter(node::equals).isPresent());
+    }
+
+    private static void rejectIf(boolean violated, String field, String message, Violations violations) {
+        if (violated) {
+            violations.add(field, message);
+        }
+    }
+}

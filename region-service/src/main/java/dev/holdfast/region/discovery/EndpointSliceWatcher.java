@@ -1,0 +1,113 @@
+package dev.holdfast.region.discovery;
+
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.kubernetes.KubernetesLabels;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Watches the EndpointSlices that are labeled for Holdfast in one Kubernetes cluster. */
+final class EndpointSliceWatcher implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(EndpointSliceWatcher.class);
+
+    private final RegionId region;
+    private final KubernetesClient client;
+    private final SharedIndexInformer<EndpointSlice> slices;
+
+    /**
+     * Creates a watcher that is not yet started.
+     *
+     * @param onChange called whenever a slice changes
+     */
+    EndpointSliceWatcher(RegionId region, KubernetesClient client, Optional<String> namespace, Runnable onChange) {
+        this.region = region;
+        this.client = client;
+        ResourceEventHandler<EndpointSlice> handler = new ResourceEventHandler<>() {
+            @Override
+            public void onAdd(EndpointSlice slice) {
+                onChange.run();
+            }
+
+            @Override
+            public void onUpdate(EndpointSlice before, EndpointSlice after) {
+                onChange.run();
+            }
+
+            @Override
+            public void onDelete(EndpointSlice slice, boolean finalStateUnknown) {
+                onChange.run();
+            }
+        };
+        var endpointSlices = client.discovery().v1().endpointSlices();
+        this.slices = namespace
+                .map(name -> endpointSlices
+                        .inNamespace(name)
+                        .withLabel(KubernetesLabels.NODES_OF)
+                        .runnableInformer(0))
+                .orElseGet(() -> endpointSlices
+                        .inAnyNamespace()
+                        .withLabel(KubernetesLabels.NODES_OF)
+                        .runnableInformer(0));
+        slices.addEventHandler(handler);
+        // Keep retrying for as long as the Kubernetes API is unreachable.
+        slices.exceptionHandler((_, failure) -> {
+            log.warn(
+                    "failed to watch the Kubernetes API of region {}: {}",
+                    region,
+                    String.valueOf(failure.getMessage()));
+            return true;
+        });
+    }
+
+    RegionId region() {
+        return region;
+    }
+
+    void start() {
+        var _ = slices.start();
+    }
+
+    /** Returns the nodes of each cluster that has a Service; empty until the informer has synced. */
+    Optional<Map<ClusterId, List<DiscoveredNode>>> discoveredNodes() {
+        if (!slices.hasSynced()) {
+            return Optional.empty();
+        }
+        Map<ClusterId, List<DiscoveredNode>> found = new HashMap<>();
+        slices.getStore()
+                .list()
+                .forEach(slice -> cluster(slice)
+                        .ifPresent(cluster -> found.computeIfAbsent(cluster, _ -> new ArrayList<>())
+                                .addAll(DiscoveredNode.fromSlice(slice))));
+        return Optional.of(found);
+    }
+
+    private static Optional<ClusterId> cluster(EndpointSlice slice) {
+        try {
+            return Optional.ofNullable(slice.getMetadata().getLabels().get(KubernetesLabels.NODES_OF))
+                    .map(ClusterId::new);
+        } catch (IllegalArgumentException e) {
+            log.warn(
+                    "label {} of EndpointSlice {} is not a valid cluster ID: {}",
+                    KubernetesLabels.NODES_OF,
+                    slice.getMetadata().getName(),
+                    e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        slices.stop();
+        client.close();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.holdfast.region.evacuation;
+
+import dev.holdfast.model.evacuation.Evacuation;
+import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.evacuation.plan.EvacuationReadiness;
+import dev.holdfast.region.evacuation.plan.RegionHealth;
+import dev.holdfast.region.evacuation.plan.RegionResponseRates;
+import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.safety.ControlSetting;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Collects the health, routing controls, evacuations and load of all regions. */
+final class RegionMonitor {
+
+    private final ClusterStateStore store;
+    private final Supplier<ClusterState> state;
+    private final RegionTrafficPoller traffic;
+    private final RegionHealth.Thresholds thresholds;
+
+    /**
+     * Creates the monitor.
+     *
+     * @param state supplies the replicated cluster state, which can be slightly stale
+     */
+    RegionMonitor(
+            ClusterStateStore store,
+            Supplier<ClusterState> state,
+            RegionTrafficPoller traffic,
+            RegionHealth.Thresholds thresholds) {
+        this.store = store;
+        this.state = state;
+        this.traffic = traffic;
+        this.thresholds = thresholds;
+    }
+
+    /**
+     * The state of all regions at one point in time.
+     *
+     * @param now the current time on the store clock
+     * @param evacuations active evacuations by region
+     * @param unreadyApplications by evacuated region, the applications whose instances are not yet ready where the traffic moves
+     *     next
+     */
+    record Observation(
+            Instant now,
+            ClusterState state,
+            Map<RegionId, RegionHealth> health,
+            Map<RegionId, RoutingControl> controls,
+            Map<RegionId, Evacuation> evacuations,
+            Map<RegionId, List<ClusterId>> unreadyApplications,
+            RegionLoads loads) {
+
+        ControlSetting control(RegionId region) {
+            return ControlSetting.of(Optional.ofNullable(controls.get(region)));
+        }
+
+        RegionHealth health(RegionId region) {
+            return health.getOrDefault(
+                    region, new RegionHealth(region, 0, 0, Optional.empty(), RegionResponseRates.NONE));
+        }
+
+        /** Returns whether another region could receive the traffic. */
+        boolean hasOtherHealthyRegion(RegionId region) {
+            return health.values().stream()
+                    .anyMatch(other -> !other.region().equals(region)
+                            && other.canServe()
+                            && control(other.region()).state() == ControlState.ON);
+        }
+    }
+
+    /** Starts polling the gateways; later observations include the results. */
+    void pollTraffic() {
+        traffic.poll();
+    }
+
+    Observation observe() {
+        ClusterState clusterState = state.get();
+        return store.read(view -> buildObservation(clusterState, view));
+    }
+
+    private Observation buildObservation(ClusterState clusterState, StateView view) {
+        TrafficRates now = traffic.traffic();
+        RegionHealth.Evidence evidence =
+                new RegionHealth.Evidence(clusterState, view.observers(), view.opinionsOnSuspectNodes(), now);
+        Map<RegionId, RegionHealth> health = clusterState.regions().stream()
+                .map(Region::id)
+                .collect(
+                        Collectors.toMap(Function.identity(), region -> RegionHealth.of(region, evidence, thresholds)));
+        Map<RegionId, RoutingControl> controls = view.routingControls().stream()
+                .filter(control -> control.id().cluster().isEmpty())
+                .collect(Collectors.toMap(control -> control.id().region(), Function.identity()));
+        Map<RegionId, Evacuation> evacuations = view.evacuations().stream()
+                .filter(evacuation -> !evacuation.hasEnded())
+                .collect(Collectors.toMap(Evacuation::region, Function.identity()));
+        Map<RegionId, List<ClusterId>> unreadyApplications = evacuations.values().stream()
+                .filter(Evacuation::movesTraffic)
+                .collect(Collectors.toMap(
+                        Evacuation::region,
+                        evacuation -> EvacuationReadiness.unreadyApplications(evacuation, clusterState, view)));
+        return new Observation(
+                view.now(),
+                clusterState,
+                health,
+                controls,
+                evacuations,
+                unreadyApplications,
+                RegionLoads.of(clusterState, now));
+    }
+}

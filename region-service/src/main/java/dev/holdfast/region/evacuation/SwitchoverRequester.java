@@ -1,0 +1,86 @@
+package dev.holdfast.region.evacuation;
+
+import dev.holdfast.api.PrimariesApi;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.client.ServiceReplicas;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.RegionId;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/** Asks failover-service to switch primaries over to other regions. Never blocks the caller. */
+final class SwitchoverRequester {
+
+    private static final Logger log = LoggerFactory.getLogger(SwitchoverRequester.class);
+
+    /** Longer than a switchover takes, so that the previous request has time to complete. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+    private final ServiceReplicas<PrimariesApi> failover;
+    private final Executor executor;
+    private final LongSupplier nanoClock;
+    private final Map<ClusterId, Long> lastRequestNanos = new ConcurrentHashMap<>();
+    private final Map<ClusterId, Integer> attempts = new ConcurrentHashMap<>();
+
+    SwitchoverRequester(ServiceReplicas<PrimariesApi> failover, Executor executor, LongSupplier nanoClock) {
+        this.failover = failover;
+        this.executor = executor;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Returns the eligible candidates outside the region, highest priority first. */
+    static List<NodeId> candidates(ClusterState.ClusterSnapshot clusterSnapshot, RegionId evacuatedRegion) {
+        return clusterSnapshot.nodes().stream()
+                .filter(node -> !node.region().equals(evacuatedRegion) && !clusterSnapshot.isInDisabledRegion(node))
+                .filter(node -> node.adminState() == AdminState.ENABLED
+                        && !node.failover().nofailover())
+                .filter(node -> clusterSnapshot
+                        .healthOf(node.id())
+                        .filter(NodeHealth::routable)
+                        .isPresent())
+                .sorted(Comparator.comparingInt((Node node) -> node.failover().priority())
+                        .reversed()
+                        .thenComparing(Node::id))
+                .map(Node::id)
+                .toList();
+    }
+
+    /**
+     * Requests a switchover, rotating through the candidates. Does nothing within the retry interval of the last
+     * request.
+     */
+    void requestSwitchover(ClusterId cluster, List<NodeId> candidates, String reason) {
+        long now = nanoClock.getAsLong();
+        Long before = lastRequestNanos.get(cluster);
+        if (candidates.isEmpty() || (before != null && now - before < RETRY_INTERVAL.toNanos())) {
+            return;
+        }
+        lastRequestNanos.put(cluster, now);
+        NodeId target = candidates.get((attempts.merge(cluster, 1, Integer::sum) - 1) % candidates.size());
+        executor.execute(() -> {
+            try {
+                failover.call(api -> api.switchover(cluster, new PrimariesApi.SwitchoverCommand(target, reason)));
+                log.info("requested a switchover of cluster {} to {}: {}", cluster, target, reason);
+            } catch (RestClientException e) {
+                log.warn(
+                        "switchover request for cluster {} to {} failed: {}",
+                        cluster,
+                        target,
+                        CallFailures.describe(e));
+            }
+        });
+    }
+}

@@ -1,0 +1,69 @@
+package dev.holdfast.region.matrix;
+
+import dev.holdfast.api.RegionMatrixView;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.region.load.RegionTrafficPoller;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** Exports latency and loss gauges for each pair of declared regions. */
+final class RegionLinkMetrics {
+
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final MultiGauge latency;
+    private final MultiGauge loss;
+    private final RegionTrafficPoller traffic;
+
+    RegionLinkMetrics(MeterRegistry meters, RegionTrafficPoller traffic) {
+        this.traffic = traffic;
+        this.latency = MultiGauge.builder("holdfast.region.latency")
+                .description("Connection latency from the gateways of one region to the nodes of another")
+                .baseUnit("seconds")
+                .register(meters);
+        this.loss = MultiGauge.builder("holdfast.region.loss")
+                .description("Percentage of recent connection attempts that failed")
+                .baseUnit("percent")
+                .register(meters);
+    }
+
+    void subscribeTo(ClusterStateReplica replica) {
+        replica.onChange(
+                state -> registerGauges(state.regions().stream().map(Region::id).toList()));
+    }
+
+    private void registerGauges(List<RegionId> regions) {
+        latency.register(rows(
+                regions,
+                link -> link.latency()
+                        .map(time -> time.toNanos() / NANOS_PER_SECOND)
+                        .orElse(Double.NaN)));
+        loss.register(rows(regions, RegionMatrixView.Link::lossPercent));
+    }
+
+    private List<MultiGauge.Row<?>> rows(List<RegionId> regions, ToDoubleFunction<RegionMatrixView.Link> value) {
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        for (RegionId from : regions) {
+            for (RegionId to : regions) {
+                if (!from.equals(to)) {
+                    rows.add(MultiGauge.Row.of(
+                            Tags.of("from", from.value(), "to", to.value()),
+                            traffic,
+                            poller -> poller.links().stream()
+                                    .filter(link -> link.from().equals(from)
+                                            && link.to().equals(to))
+                                    .mapToDouble(value)
+                                    .findFirst()
+                                    .orElse(Double.NaN)));
+                }
+            }
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.holdfast.region.matrix;
+
+import dev.holdfast.api.RegionMatrixView;
+import dev.holdfast.api.ReplicationApi;
+import dev.holdfast.api.ReplicationView;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.client.ServiceReplicas;
+import dev.holdfast.model.health.NodeOpinion;
+import dev.holdfast.model.health.Observer;
+import dev.holdfast.model.health.Opinion;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.region.load.RegionTrafficPoller;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/** Builds the region matrix from the reports of gateways, observers and agents. */
+final class RegionMatrixService {
+
+    private static final Logger log = LoggerFactory.getLogger(RegionMatrixService.class);
+
+    private final ClusterStateStore store;
+    private final Supplier<ClusterState> state;
+    private final RegionTrafficPoller traffic;
+    private final ServiceReplicas<ReplicationApi> failover;
+
+    /**
+     * Creates the service.
+     *
+     * @param state supplies the replicated cluster state, which can be slightly stale
+     */
+    RegionMatrixService(
+            ClusterStateStore store,
+            Supplier<ClusterState> state,
+            RegionTrafficPoller traffic,
+            ServiceReplicas<ReplicationApi> failover) {
+        this.store = store;
+        this.state = state;
+        this.traffic = traffic;
+        this.failover = failover;
+    }
+
+    RegionMatrixView currentMatrix() {
+        ClusterState clusterState = state.get();
+        return new RegionMatrixView(
+                traffic.links(),
+                store.read(view -> reachability(clusterState, view.observers(), view.opinionsOnSuspectNodes())),
+                replication(clusterState));
+    }
+
+    /**
+     * Counts, for each observer and region, the nodes that the observer reports as DOWN.
+     *
+     * @param opinions the opinions on every node that at least one observer reports as DOWN
+     */
+    static List<RegionMatrixView.Reachability> reachability(
+            ClusterState state, List<Observer> observers, List<NodeOpinion> opinions) {
+        Map<NodeId, RegionId> regions = state.clusters().values().stream()
+                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
+                .collect(Collectors.toMap(Node::id, Node::region));
+        Map<RegionId, Long> nodes =
+                regions.values().stream().collect(Collectors.groupingBy(region -> region, Collectors.counting()));
+        return observers.stream()
+                .sorted(Comparator.comparing(Observer::id))
+                .flatMap(observer -> state.regions().stream().map(Region::id).map(region -> {
+                    long down = opinions.stream()
+                            .filter(opinion -> opinion.observer().equals(observer.id())
+                                    && opinion.opinion() == Opinion.DOWN
+                                    && region.equals(regions.get(opinion.node())))
+                            .count();
+                    return new RegionMatrixView.Reachability(
+                            observer.id(),
+                            observer.location(),
+                            observer.votes(),
+                            region,
+                            Math.toIntExact(nodes.getOrDefault(region, 0L)),
+                            Math.toIntExact(down));
+                }))
+                .toList();
+    }
+
+    /** Queries the multi-region PostgreSQL clusters sequentially, and omits those for which the query fails. */
+    private List<ReplicationView> replication(ClusterState clusterState) {
+        return clusterState.clusters().values().stream()
+                .filter(clusterSnapshot ->
+                        clusterSnapshot.cluster().settings().postgresql().isPresent())
+                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
+                                .map(Node::region)
+                                .distinct()
+                                .count()
+                        > 1)
+                .map(clusterSnapshot -> clusterSnapshot.cluster().id())
+                .sorted()
+                .flatMap(cluster -> replication(cluster).stream())
+                .toList();
+    }
+
+    private Optional<ReplicationView> replication(ClusterId cluster) {
+        try {
+            return Optional.of(failover.call(api -> api.replication(cluster)));
+        } catch (RestClientException e) {
+            log.debug("failed to get the replication status of cluster {}: {}", cluster, CallFailures.describe(e));
+            return Optional.empty();
+        }
+    }
+}

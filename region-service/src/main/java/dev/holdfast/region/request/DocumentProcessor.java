@@ -1,0 +1,84 @@
+package dev.holdfast.region.request;
+
+import dev.holdfast.api.problem.DocumentProblems;
+import dev.holdfast.api.problem.FieldError;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.region.declaration.TextValidator;
+import dev.holdfast.region.declaration.Violations;
+import jakarta.validation.ConstraintViolation;
+import jakarta.validation.ElementKind;
+import jakarta.validation.Path;
+import jakarta.validation.Validator;
+import java.util.Comparator;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Validates request documents, applies merge patches to them, and converts them to maps. */
+@Component
+public final class DocumentProcessor {
+
+    private static final TypeReference<Map<String, Object>> FIELD_MAP_TYPE = new TypeReference<>() {};
+
+    private final Validator validator;
+    private final JsonMapper mapper;
+
+    public DocumentProcessor(Validator validator, JsonMapper mapper) {
+        this.validator = validator;
+        this.mapper = mapper;
+    }
+
+    /** Runs Bean Validation and returns all field-level violations. */
+    public Violations validate(Object document) {
+        Violations violations = new Violations();
+        validator.validate(document).stream()
+                .map(violation -> new FieldError(path(violation), violation.getMessage()))
+                .sorted(Comparator.comparing(FieldError::field).thenComparing(FieldError::message))
+                .forEach(error -> violations.add(error.field(), error.message()));
+        return violations;
+    }
+
+    /**
+     * Applies a JSON merge patch to {@code declaration}. Throws a {@code ProblemException} if the result cannot be
+     * deserialized.
+     */
+    public <T> T applyPatch(T declaration, JsonNode patch, Class<T> type) {
+        try {
+            T patched = mapper.treeToValue(MergePatch.apply(mapper.valueToTree(declaration), patch), type);
+            if (patched == null) {
+                throw ProblemException.ofField(
+                        ProblemCode.INVALID_VALUE,
+                        "(document)",
+                        "must be a JSON object that contains the fields to change");
+            }
+            return patched;
+        } catch (JacksonException e) {
+            throw DocumentProblems.of(e);
+        }
+    }
+
+    /** Returns the serialized fields of the document as a map. */
+    public Map<String, Object> toFieldMap(Object document) {
+        return mapper.convertValue(document, FIELD_MAP_TYPE);
+    }
+
+    private static String path(ConstraintViolation<?> violation) {
+        StringBuilder path = new StringBuilder();
+        for (Path.Node node : violation.getPropertyPath()) {
+            if (node.isInIterable()) {
+                Object indexOrKey = node.getIndex() != null ? node.getIndex() : node.getKey();
+                path.append('[')
+                        .append(TextValidator.quoteKey(String.valueOf(indexOrKey)))
+                        .append(']');
+            }
+            if (node.getKind() == ElementKind.PROPERTY) {
+                path.append(path.isEmpty() ? "" : ".").append(node.getName());
+            }
+        }
+        return path.toString();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.holdfast.region.synchronization;
+
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.CheckType;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.topology.NodePhase;
+import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.model.topology.NodeTls;
+import dev.holdfast.model.topology.SynchronizationHook;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A node that has passed its health checks but is not yet marked as synchronized.
+ *
+ * @param incarnation the value that {@link Node#synchronizedIn()} receives
+ * @param hookRequest the hook to call first; empty if passing the health checks is sufficient
+ */
+record JoiningNode(
+        NodeId id, ClusterId cluster, Endpoint address, long incarnation, Optional<HookRequest> hookRequest) {
+
+    /**
+     * A call to the synchronization hook of a node.
+     *
+     * @param tls the TLS settings for verifying the node; empty for plain HTTP
+     */
+    record HookRequest(Endpoint address, String path, Optional<NodeTls> tls, Duration interval, Duration timeout) {
+
+        URI uri() {
+            return uriAt(address);
+        }
+
+        /**
+         * Returns the hook URI with a different authority.
+         *
+         * @param endpoint an equivalent form of the node address
+         */
+        URI uriAt(Endpoint endpoint) {
+            return URI.create((tls.isPresent() ? "https://" : "http://") + endpoint + path);
+        }
+    }
+
+    /**
+     * Returns the node as a joining node. Returns empty if it is already synchronized, is in maintenance (after which
+     * it joins again anyway), or has no healthy verdict from a quorum.
+     */
+    static Optional<JoiningNode> of(Node node, ClusterSettings settings, Optional<NodeHealth> health) {
+        if (node.adminState() == AdminState.MAINTENANCE || node.phase(settings, health) != NodePhase.SYNCHRONIZING) {
+            return Optional.empty();
+        }
+        return health.filter(verdict -> verdict.status() == HealthStatus.HEALTHY)
+                .map(verdict -> new JoiningNode(
+                        node.id(),
+                        node.cluster(),
+                        node.address(),
+                        verdict.incarnation(),
+                        settings.synchronization().map(hook -> hookRequest(node.address(), settings, hook))));
+    }
+
+    private static HookRequest hookRequest(Endpoint address, ClusterSettings settings, SynchronizationHook hook) {
+        return new HookRequest(address, hook.path(), tls(address, settings), hook.interval(), hook.timeout());
+    }
+
+    /**
+     * The hook is called on the port of the node. It uses TLS if gateways do, or if HTTPS health checks use that port.
+     */
+    private static Optional<NodeTls> tls(Endpoint address, ClusterSettings settings) {
+        if (settings.protocol() == NodeProtocol.HTTPS) {
+            return Optional.of(settings.tls().orElse(NodeTls.DEFAULT));
+        }
+        HealthCheck check = settings.check();
+        boolean isHttpsCheckedPort = check.type() == CheckType.HTTPS
+                && check.port().filter(port -> port != address.port()).isEmpty();
+        return isHttpsCheckedPort
+                ? Optional.of(new NodeTls(check.serverName(), check.tlsVerify(), Optional.empty()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.holdfast.region.synchronization;
+
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.StateView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Marks nodes as synchronized in the store. */
+final class SynchronizationRecorder {
+
+    private static final String ACTOR = "region-service";
+
+    private final ClusterStateStore store;
+
+    SynchronizationRecorder(ClusterStateStore store) {
+        this.store = store;
+    }
+
+    /**
+     * Marks the nodes in one transaction. Skips nodes whose address, incarnation or other relevant state has changed.
+     *
+     * @param joining a batch small enough not to delay other transactions
+     * @param detail the evidence that the nodes are synchronized
+     * @return the nodes that were marked
+     */
+    List<JoiningNode> markSynchronized(List<JoiningNode> joining, Lease lease, String detail) {
+        return store.change(change -> {
+            change.requireLease(lease);
+            List<NodeId> ids = joining.stream().map(JoiningNode::id).toList();
+            Map<JoiningNode, Node> unchanged = new LinkedHashMap<>();
+            for (Node node : change.nodes(ids)) {
+                asJoining(change, node).filter(joining::contains).ifPresent(matched -> unchanged.put(matched, node));
+            }
+            unchanged.forEach((matched, node) -> change.record(event(matched, node, detail)));
+            if (!unchanged.isEmpty()) {
+                change.putNodes(unchanged.entrySet().stream()
+                        .map(matched -> matched.getValue()
+                                .withSynchronizedIn(Optional.of(matched.getKey().incarnation())))
+                        .toList());
+            }
+            return List.copyOf(unchanged.keySet());
+        });
+    }
+
+    private static JournalEntry event(JoiningNode joining, Node node, String detail) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("address", joining.address().toString());
+        details.put("incarnation", joining.incarnation());
+        details.put("response", detail);
+        return JournalEntry.of(
+                        EventType.NODE_SYNCHRONIZED, ACTOR, "Node " + joining.id() + " is synchronized: " + detail)
+                .about(node.region())
+                .about(joining.cluster(), joining.id())
+                .with(details);
+    }
+
+    private static Optional<JoiningNode> asJoining(StateView view, Node node) {
+        return view.cluster(node.cluster())
+                .flatMap(cluster -> JoiningNode.of(node, cluster.settings(), view.health(node.id())));
+    }
+}

@@ -1,0 +1,214 @@
+package dev.holdfast.region.topology;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.ClusterView;
+import dev.holdfast.api.NodeView;
+import dev.holdfast.api.PrimaryView;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.deployment.Instance;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.ClusterChangePlan;
+import dev.holdfast.region.declaration.ClusterChangePlan.NodeChange;
+import dev.holdfast.region.declaration.ClusterValidator;
+import dev.holdfast.region.declaration.ExistingResources;
+import dev.holdfast.region.declaration.HealthCheckValidator;
+import dev.holdfast.region.declaration.HookSecretResolver;
+import dev.holdfast.region.declaration.NodeMapper;
+import dev.holdfast.region.declaration.PrimaryValidator;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.kubernetes.KubernetesLabels;
+import dev.holdfast.region.request.DocumentProcessor;
+import dev.holdfast.region.request.ResourceResponses;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/** Reads and modifies clusters within a store transaction. */
+@Component
+final class ClusterService {
+
+    private final DocumentProcessor documentProcessor;
+    private final TopologyChangeDescriber topologyChangeDescriber;
+
+    ClusterService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
+        this.documentProcessor = documentProcessor;
+        this.topologyChangeDescriber = topologyChangeDescriber;
+    }
+
+    static Cluster require(StateView view, ClusterId id) {
+        return view.cluster(id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.CLUSTER_NOT_FOUND,
+                        "Cluster " + id + " does not exist; GET /api/v1/clusters lists all clusters."));
+    }
+
+    static ClusterView view(StateView view, Cluster cluster) {
+        ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster);
+        return new ClusterView(
+                cluster.id(),
+                declaration(
+                        cluster,
+                        declaredNodes(
+                                clusterSnapshot.nodes(), dynamicNodeIds(view, cluster.id(), clusterSnapshot.nodes()))),
+                clusterSnapshot.nodes().stream()
+                        .map(node -> NodeView.of(node, clusterSnapshot))
+                        .toList(),
+                clusterSnapshot.primary().map(requirePrimary -> PrimaryView.of(view.globalPause(), requirePrimary)),
+                cluster.version());
+    }
+
+    /**
+     * Creates or replaces a cluster.
+     *
+     * @param submitted the desired declaration, in which a masked secret refers to the stored one
+     */
+    ResponseEntity<?> declare(
+            StateChange change, Preconditions preconditions, ClusterId id, ClusterDeclaration submitted) {
+        Optional<Cluster> existing = change.cluster(id);
+        preconditions.require("cluster " + id, existing.map(Cluster::version));
+        Violations violations = documentProcessor.validate(submitted);
+        ClusterDeclaration declared = resolveSecrets(submitted, existing.map(Cluster::settings), violations);
+        Optional<ClusterState.ClusterSnapshot> before = existing.map(cluster -> change.clusterSnapshot(cluster));
+        Set<NodeId> dynamicNodes = dynamicNodeIds(
+                change, id, before.map(ClusterState.ClusterSnapshot::nodes).orElse(List.of()));
+        ClusterValidator.check(
+                id, declared, existingResources(change, declared).withDynamicNodes(dynamicNodes), violations);
+        before.map(clusterSnapshot -> clusterSnapshot.withNodes(declaredNodes(clusterSnapshot.nodes(), dynamicNodes)))
+                .ifPresent(clusterSnapshot -> PrimaryValidator.check(clusterSnapshot, declared, violations));
+        violations.throwIfAny();
+        rejectDynamicNodes(dynamicNodes, declared, violations);
+        violations.throwIfAny();
+        ClusterChangePlan plan = ClusterChangePlan.of(id, declared, before, dynamicNodes);
+        if (!plan.isNoOp()) {
+            change.record(JournalEntry.of(
+                            EventType.CLUSTER_DECLARED,
+                            Caller.current().name(),
+                            topologyChangeDescriber.eventMessage(id, plan))
+                    .about(id)
+                    .with(topologyChangeDescriber.eventDetails(id, plan)));
+            applyPlan(change, id, plan, existing.map(Cluster::version).orElse(Revision.NONE));
+        }
+        Cluster stored = require(change, id);
+        return ResourceResponses.createdOrUpdated(existing, view(change, stored), stored.version());
+    }
+
+    private static ClusterDeclaration resolveSecrets(
+            ClusterDeclaration submitted, Optional<ClusterSettings> stored, Violations violations) {
+        ClusterDeclaration declared = submitted.with(
+                HealthCheckValidator.resolveSecret(submitted.check(), stored.map(ClusterSettings::check), violations),
+                HookSecretResolver.resolve(submitted.restart(), stored.flatMap(ClusterSettings::restart), violations));
+        Optional<FailoverPolicy> policy = stored.flatMap(ClusterSettings::failover);
+        return declared.withDrivers(
+                declared.postgresql()
+                        .map(settings -> settings.with(settings.failover()
+                                .with(HookSecretResolver.resolve(
+                                        "postgresql.failover.hooks",
+                                        settings.failover().hooks(),
+                                        policy,
+                                        violations)))),
+                HookSecretResolver.resolveWebhookSecrets(declared.webhook(), stored, violations));
+    }
+
+    ResponseEntity<?> patch(StateChange change, Preconditions preconditions, ClusterId id, JsonNode patch) {
+        List<Node> nodes = change.nodesOf(id);
+        ClusterDeclaration declaration =
+                declaration(require(change, id), declaredNodes(nodes, dynamicNodeIds(change, id, nodes)));
+        return declare(
+                change, preconditions, id, documentProcessor.applyPatch(declaration, patch, ClusterDeclaration.class));
+    }
+
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id) {
+        Cluster cluster = require(change, id);
+        preconditions.require("cluster " + id, Optional.of(cluster.version()));
+        SafetyRuleService.requireUnreferenced(
+                change, control -> control.cluster().equals(Optional.of(id)));
+        List<Node> nodes = change.nodesOf(id);
+        change.record(JournalEntry.of(
+                        EventType.CLUSTER_DELETED,
+                        Caller.current().name(),
+                        "Cluster " + id + " and its " + nodes.size() + " nodes were deleted")
+                .about(id)
+                .with(Map.of("removed", TopologyChangeDescriber.abbreviatedIds(nodes))));
+        change.delete(id);
+        return ResourceResponses.noContent();
+    }
+
+    private static void applyPlan(StateChange change, ClusterId id, ClusterChangePlan plan, Revision version) {
+        // A node whose address changes is deleted together with its verdict, and created again.
+        change.deleteNodes(Stream.concat(
+                        plan.removed().stream(),
+                        plan.changed().stream()
+                                .filter(NodeChange::isAddressChange)
+                                .map(NodeChange::before))
+                .map(Node::id)
+                .toList());
+        change.put(new Cluster(id, plan.settings(), version));
+        Stream<Node> changed = plan.changed().stream()
+                .map(node -> node.isAddressChange() ? node.after().withVersion(Revision.NONE) : node.after());
+        change.putNodes(Stream.of(plan.added().stream(), changed, plan.assumedSynchronized().stream())
+                .flatMap(nodes -> nodes)
+                .toList());
+    }
+
+    /** Returns the nodes that users have declared. */
+    private static List<Node> declaredNodes(List<Node> nodes, Set<NodeId> dynamicNodes) {
+        return nodes.stream().filter(node -> !dynamicNodes.contains(node.id())).toList();
+    }
+
+    /** Returns the nodes that the application of the cluster or Kubernetes discovery manages. */
+    private static Set<NodeId> dynamicNodeIds(StateView view, ClusterId id, List<Node> nodes) {
+        return Stream.concat(
+                        view.workloads().instancesOf(id).stream().map(Instance::node),
+                        nodes.stream().filter(KubernetesLabels::isDiscovered).map(Node::id))
+                .collect(Collectors.toSet());
+    }
+
+    private static void rejectDynamicNodes(
+            Set<NodeId> dynamicNodes, ClusterDeclaration declared, Violations violations) {
+        for (int i = 0; i < declared.nodes().size(); i++) {
+            Optional<NodeId> id = declared.nodes().get(i).id().filter(dynamicNodes::contains);
+            if (id.isPresent()) {
+                violations.add(
+                        "nodes[" + i + "].id",
+                        "node " + id.get() + " is managed by the application or by Kubernetes "
+                                + "discovery; remove it from the declaration");
+            }
+        }
+    }
+
+    private static ExistingResources existingResources(StateView view, ClusterDeclaration declared) {
+        List<NodeId> ids = declared.nodes().stream()
+                .filter(Objects::nonNull)
+                .flatMap(node -> node.id().stream())
+                .toList();
+        return ExistingResources.of(view.regions(), view.clusters(), view.nodes(ids));
+    }
+
+    private static ClusterDeclaration declaration(Cluster cluster, List<Node> nodes) {
+        return ClusterDeclaration.of(
+                cluster.id(),
+                cluster.settings(),
+                nodes.stream().map(NodeMapper::toNestedDeclaration).toList());
+    }
+}

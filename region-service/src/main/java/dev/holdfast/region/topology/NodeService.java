@@ -1,0 +1,253 @@
+package dev.holdfast.region.topology;
+
+import dev.holdfast.api.AdminStateRequest;
+import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.api.NodeView;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.routing.DisabledRegions;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.BalancingValidator;
+import dev.holdfast.region.declaration.DocumentDiff;
+import dev.holdfast.region.declaration.ExistingResources;
+import dev.holdfast.region.declaration.NodeMapper;
+import dev.holdfast.region.declaration.NodeValidator;
+import dev.holdfast.region.declaration.PostgresValidator;
+import dev.holdfast.region.declaration.PrimaryValidator;
+import dev.holdfast.region.declaration.PublicationValidator;
+import dev.holdfast.region.declaration.SpareValidator;
+import dev.holdfast.region.declaration.TextValidator;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.request.DocumentProcessor;
+import dev.holdfast.region.request.ResourceResponses;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/** Reads and modifies individual nodes within a store transaction. */
+@Component
+final class NodeService {
+
+    private final DocumentProcessor documentProcessor;
+    private final TopologyChangeDescriber topologyChangeDescriber;
+
+    NodeService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
+        this.documentProcessor = documentProcessor;
+        this.topologyChangeDescriber = topologyChangeDescriber;
+    }
+
+    static Node require(StateView view, NodeId id) {
+        return view.node(id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.NODE_NOT_FOUND,
+                        "Node " + id + " does not exist; GET /api/v1/nodes lists all nodes."));
+    }
+
+    static NodeView view(StateView view, Node node) {
+        Cluster cluster = ClusterService.require(view, node.cluster());
+        return NodeView.of(
+                node,
+                ClusterState.ClusterSnapshot.of(
+                                cluster,
+                                List.of(node),
+                                view.health(node.id()).stream().toList(),
+                                view.primary(cluster.id()))
+                        .with(view.spares(cluster.id()))
+                        .withDisabledRegions(
+                                DisabledRegions.of(view.routingControls()).forCluster(cluster.id())));
+    }
+
+    /**
+     * Replaces {@code before} with {@code after}. If the address changes, the health of the node is evaluated from
+     * scratch.
+     */
+    static Node replace(StateChange change, Node before, Node after) {
+        if (NodeMapper.hasAddressChanged(before, after)) {
+            change.delete(before.id());
+            return change.put(after.withVersion(Revision.NONE));
+        }
+        return change.put(after);
+    }
+
+    /**
+     * Creates or replaces a node.
+     *
+     * @param forceReason the reason for taking even the last serving node out of service; present only if the caller is
+     *     authorized to force this
+     */
+    ResponseEntity<?> declare(
+            StateChange change,
+            Preconditions preconditions,
+            NodeId id,
+            NodeDeclaration declared,
+            Optional<String> forceReason) {
+        Optional<Node> existing = change.node(id);
+        preconditions.require("node " + id, existing.map(Node::version));
+        Violations violations = documentProcessor.validate(declared);
+        Optional<Cluster> cluster = declared.cluster().flatMap(change::cluster);
+        if (cluster.isEmpty()) {
+            declared.cluster()
+                    .ifPresent(missing ->
+                            violations.add("cluster", "cluster " + missing + " is not declared; declare it first"));
+        }
+        Optional<ClusterState.ClusterSnapshot> clusterSnapshot = cluster.map(known -> change.clusterSnapshot(known));
+        List<Node> peers =
+                clusterSnapshot.map(ClusterState.ClusterSnapshot::nodes).orElse(List.of());
+        ExistingResources existingResources = ExistingResources.of(
+                change.regions(), List.of(), existing.stream().toList());
+        NodeValidator.check(id, declared, peers, existingResources, violations);
+        clusterSnapshot.ifPresent(known -> {
+            PostgresValidator.check(id, declared, known, violations);
+            PublicationValidator.check(declared, known.cluster(), violations);
+            SpareValidator.check(id, declared, known, violations);
+            PrimaryValidator.check(known, id, declared, violations);
+            BalancingValidator.check(declared, known.cluster().settings(), violations);
+        });
+        violations.throwIfAny();
+
+        Node desired = NodeMapper.fromDeclaration(id, cluster.orElseThrow().id(), declared, existing);
+        if (existing.filter(desired::equals).isPresent()) {
+            return toResponse(change, existing, desired);
+        }
+        Map<String, Object> changes = topologyChangeDescriber.nodeChanges(existing, desired);
+        Map<String, Object> details = new LinkedHashMap<>(changes);
+        existing.ifPresent(node -> details.putAll(
+                checkLastServingNode(clusterSnapshot.orElseThrow(), node, Optional.of(desired), forceReason)));
+        String message = existing.isEmpty()
+                ? "Node " + id + " at " + desired.address() + " was added to cluster " + desired.cluster()
+                : "Node " + id + " was updated: " + DocumentDiff.describe(changes);
+        change.record(JournalEntry.of(EventType.NODE_DECLARED, Caller.current().name(), message)
+                .about(desired.region())
+                .about(desired.cluster(), id)
+                .with(details));
+        change.put(cluster.get());
+        Node stored = existing.isEmpty() ? change.put(desired) : replace(change, existing.get(), desired);
+        return toResponse(change, existing, stored);
+    }
+
+    /**
+     * Applies a merge patch to a node.
+     *
+     * @param forceReason see {@link #declare}
+     */
+    ResponseEntity<?> patch(
+            StateChange change, Preconditions preconditions, NodeId id, JsonNode patch, Optional<String> forceReason) {
+        Node node = require(change, id);
+        NodeDeclaration declaration = NodeMapper.toDeclaration(node);
+        return declare(
+                change,
+                preconditions,
+                id,
+                documentProcessor.applyPatch(declaration, patch, NodeDeclaration.class),
+                forceReason);
+    }
+
+    /**
+     * Deletes a node.
+     *
+     * @param forceReason see {@link #declare}
+     */
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, NodeId id, Optional<String> forceReason) {
+        Node node = require(change, id);
+        preconditions.require("node " + id, Optional.of(node.version()));
+        ClusterId cluster = node.cluster();
+        ClusterState.ClusterSnapshot clusterSnapshot = clusterOf(change, node);
+        PrimaryValidator.requireDeletable(clusterSnapshot, node);
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("address", node.address().toString());
+        details.put("adminState", node.adminState().name());
+        details.putAll(checkLastServingNode(clusterSnapshot, node, Optional.empty(), forceReason));
+        change.record(JournalEntry.of(
+                        EventType.NODE_DELETED,
+                        Caller.current().name(),
+                        "Node " + id + " was deleted from cluster " + cluster)
+                .about(node.region())
+                .about(cluster, id)
+                .with(details));
+        change.put(ClusterService.require(change, cluster));
+        change.delete(id);
+        return ResourceResponses.noContent();
+    }
+
+    /**
+     * Sets the admin state of a node.
+     *
+     * @param force whether to take even the last serving node out of service; the caller must already be authorized
+     */
+    ResponseEntity<?> setAdminState(
+            StateChange change, Preconditions preconditions, NodeId id, AdminStateRequest request, boolean force) {
+        Node node = require(change, id);
+        preconditions.require("node " + id, Optional.of(node.version()));
+        Violations violations = documentProcessor.validate(request);
+        request.reason().ifPresent(reason -> TextValidator.check("reason", reason, violations));
+        violations.throwIfAny();
+        Node desired = node.transitionTo(request.adminState());
+        if (desired.equals(node)) {
+            return toResponse(change, Optional.of(node), node);
+        }
+        ClusterState.ClusterSnapshot clusterSnapshot = clusterOf(change, node);
+        PrimaryValidator.check(clusterSnapshot, node, desired.adminState(), violations);
+        violations.throwIfAny();
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("from", node.adminState().name());
+        details.put("to", desired.adminState().name());
+        request.reason().ifPresent(reason -> details.put("reason", reason));
+        details.putAll(checkLastServingNode(
+                clusterSnapshot, node, Optional.of(desired), request.reason().filter(_ -> force)));
+        change.record(JournalEntry.of(
+                        EventType.NODE_ADMIN_STATE_CHANGED,
+                        Caller.current().name(),
+                        "Admin state of node " + id + " changed from " + node.adminState() + " to "
+                                + desired.adminState()
+                                + request.reason().map(reason -> ": " + reason).orElse(""))
+                .about(node.region())
+                .about(node.cluster(), id)
+                .with(details));
+        return toResponse(change, Optional.of(node), change.put(desired));
+    }
+
+    /**
+     * Checks whether replacing {@code node} with {@code after} leaves the cluster without a serving node. If so,
+     * returns additional event details when the change is forced, and throws a {@code ProblemException} otherwise.
+     */
+    private static Map<String, Object> checkLastServingNode(
+            ClusterState.ClusterSnapshot clusterSnapshot,
+            Node node,
+            Optional<Node> after,
+            Optional<String> forceReason) {
+        if (!clusterSnapshot.isLastInService(node)
+                || after.filter(clusterSnapshot::takesTraffic).isPresent()) {
+            return Map.of();
+        }
+        String reason = forceReason.orElseThrow(() -> new ProblemException(
+                ProblemCode.LAST_HEALTHY_NODE,
+                ("Node %s is the last serving node of cluster %s. Bring another node into service "
+                                + "first, or have an administrator retry with force=true and a reason.")
+                        .formatted(node.id(), node.cluster())));
+        return Map.of("forced", "no other node of the cluster is serving traffic", "reason", reason);
+    }
+
+    private static ClusterState.ClusterSnapshot clusterOf(StateView view, Node node) {
+        // The store guarantees that the cluster of a node exists.
+        return view.clusterSnapshot(node.cluster()).orElseThrow();
+    }
+
+    private static ResponseEntity<?> toResponse(StateView view, Optional<Node> before, Node node) {
+        return ResourceResponses.createdOrUpdated(before, view(view, node), node.version());
+    }
+}

@@ -1,0 +1,156 @@
+package dev.holdfast.region.topology;
+
+import dev.holdfast.api.RegionDeclaration;
+import dev.holdfast.api.RegionView;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.deployment.Host;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.DocumentDiff;
+import dev.holdfast.region.declaration.RegionValidator;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.request.DocumentProcessor;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.safety.SafetyDecider;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/** Reads and modifies regions within a store transaction. */
+@Component
+public final class RegionService {
+
+    private final DocumentProcessor documentProcessor;
+    private final TopologyChangeDescriber topologyChangeDescriber;
+
+    RegionService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
+        this.documentProcessor = documentProcessor;
+        this.topologyChangeDescriber = topologyChangeDescriber;
+    }
+
+    static Region require(StateView view, RegionId id) {
+        return view.region(id).orElseThrow(() -> notFound(id));
+    }
+
+    public static ProblemException notFound(RegionId id) {
+        return new ProblemException(
+                ProblemCode.REGION_NOT_FOUND,
+                "Region " + id + " does not exist; GET /api/v1/regions lists all regions.");
+    }
+
+    static RegionView view(StateView view, Region region) {
+        return viewOf(region, nodesIn(view, region.id()).size());
+    }
+
+    static List<RegionView> views(StateView view, List<Region> regions) {
+        Map<RegionId, Long> nodes =
+                view.nodes().stream().collect(Collectors.groupingBy(Node::region, Collectors.counting()));
+        return regions.stream()
+                .map(region ->
+                        viewOf(region, nodes.getOrDefault(region.id(), 0L).intValue()))
+                .toList();
+    }
+
+    ResponseEntity<?> declare(
+            StateChange change, Preconditions preconditions, RegionId id, RegionDeclaration declared) {
+        Optional<Region> existing = change.region(id);
+        preconditions.require("region " + id, existing.map(Region::version));
+        List<Node> nodes = nodesIn(change, id);
+        Violations violations = documentProcessor.validate(declared);
+        RegionValidator.check(id, declared, nodes, hostsIn(change, id), violations);
+        violations.throwIfAny();
+        Region desired = new Region(
+                id,
+                declared.displayName().orElse(id.value()),
+                declared.zones(),
+                declared.labels(),
+                existing.map(Region::version).orElse(Revision.NONE));
+        if (existing.filter(desired::equals).isPresent()) {
+            return ResourceResponses.createdOrUpdated(existing, viewOf(desired, nodes.size()), desired.version());
+        }
+        Map<String, Object> changes =
+                topologyChangeDescriber.changes(existing.map(RegionService::declaration), declaration(desired));
+        String message = existing.isEmpty()
+                ? "Region " + id + " was created with zones " + desired.zones()
+                : "Region " + id + " was updated: " + DocumentDiff.describe(changes);
+        change.record(
+                JournalEntry.of(EventType.REGION_DECLARED, Caller.current().name(), message)
+                        .about(id)
+                        .with(changes));
+        Region stored = change.put(desired);
+        return ResourceResponses.createdOrUpdated(existing, viewOf(stored, nodes.size()), stored.version());
+    }
+
+    ResponseEntity<?> patch(StateChange change, Preconditions preconditions, RegionId id, JsonNode patch) {
+        RegionDeclaration patched =
+                documentProcessor.applyPatch(declaration(require(change, id)), patch, RegionDeclaration.class);
+        return declare(change, preconditions, id, patched);
+    }
+
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, RegionId id) {
+        Region region = require(change, id);
+        preconditions.require("region " + id, Optional.of(region.version()));
+        List<Node> nodes = nodesIn(change, id);
+        if (!nodes.isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.REGION_IN_USE,
+                    "Region " + id + " still has " + nodes.size() + " nodes, such as "
+                            + nodes.getFirst().id() + "; delete or move them first.");
+        }
+        List<Host> hosts = hostsIn(change, id);
+        if (!hosts.isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.REGION_IN_USE,
+                    "Region " + id + " still has " + hosts.size() + " hosts, such as "
+                            + hosts.getFirst().id() + "; delete them first at /api/v1/hosts.");
+        }
+        SafetyRuleService.requireUnreferenced(
+                change, control -> control.region().equals(id));
+        if (SafetyDecider.isLastRegionOn(id, RoutingControlService.snapshot(change, List.of()))) {
+            throw new ProblemException(
+                    ProblemCode.LAST_REGION,
+                    "Region " + id + " cannot be deleted while all other regions are off; turn one of"
+                            + " them on first at /api/v1/routing-controls.");
+        }
+        change.record(
+                JournalEntry.of(EventType.REGION_DELETED, Caller.current().name(), "Region " + id + " was deleted")
+                        .about(id));
+        change.delete(id);
+        return ResourceResponses.noContent();
+    }
+
+    private static RegionView viewOf(Region region, int nodes) {
+        return new RegionView(
+                region.id(), region.displayName(), region.zones(), region.labels(), nodes, region.version());
+    }
+
+    private static RegionDeclaration declaration(Region region) {
+        return new RegionDeclaration(
+                Optional.of(region.id()), Optional.of(region.displayName()), region.zones(), region.labels());
+    }
+
+    private static List<Host> hostsIn(StateView view, RegionId region) {
+        return view.workloads().hosts().stream()
+                .filter(host -> host.region().equals(region))
+                .toList();
+    }
+
+    private static List<Node> nodesIn(StateView view, RegionId region) {
+        return view.nodes().stream()
+                .filter(node -> node.region().equals(region))
+                .toList();
+    }
+}

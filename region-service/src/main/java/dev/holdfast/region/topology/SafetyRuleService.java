@@ -1,0 +1,179 @@
+package dev.holdfast.region.topology;
+
+import dev.holdfast.api.MasterSwitchRequest;
+import dev.holdfast.api.SafetyRuleDeclaration;
+import dev.holdfast.api.SafetyRuleView;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.routing.SafetyRule;
+import dev.holdfast.model.routing.SafetyRuleId;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.DocumentDiff;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.request.DocumentProcessor;
+import dev.holdfast.region.request.ResourceResponses;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/** Reads and modifies safety rules within a store transaction. */
+@Component
+final class SafetyRuleService {
+
+    private final DocumentProcessor documentProcessor;
+    private final TopologyChangeDescriber topologyChangeDescriber;
+
+    SafetyRuleService(DocumentProcessor documentProcessor, TopologyChangeDescriber topologyChangeDescriber) {
+        this.documentProcessor = documentProcessor;
+        this.topologyChangeDescriber = topologyChangeDescriber;
+    }
+
+    /** Returns the built-in rule and all user-defined rules, sorted by ID. */
+    static List<SafetyRuleView> list(StateView view) {
+        SafetyRule builtIn =
+                SafetyRule.oneRegion(view.regions().stream().map(Region::id).toList());
+        return Stream.concat(Stream.of(builtIn), view.safetyRules().stream())
+                .map(SafetyRuleView::of)
+                .sorted((one, other) -> one.id().compareTo(other.id()))
+                .toList();
+    }
+
+    static SafetyRuleView view(StateView view, SafetyRuleId id) {
+        return list(view).stream()
+                .filter(rule -> rule.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> notFound(id));
+    }
+
+    /** Throws a {@code ProblemException} if a rule references a routing control that is about to be deleted. */
+    static void requireUnreferenced(StateView view, Predicate<RoutingControlId> isBeingDeleted) {
+        view.safetyRules().stream()
+                .filter(rule -> rule.controls().stream().anyMatch(isBeingDeleted))
+                .findFirst()
+                .ifPresent(rule -> {
+                    throw new ProblemException(
+                            ProblemCode.REFERENCED_BY_SAFETY_RULE,
+                            ("Safety rule %s references a routing control of this resource; "
+                                            + "update or delete /api/v1/safety-rules/%s first.")
+                                    .formatted(rule.id(), rule.id()));
+                });
+    }
+
+    ResponseEntity<?> declare(
+            StateChange change, Preconditions preconditions, SafetyRuleId id, SafetyRuleDeclaration declared) {
+        Optional<SafetyRule> existing = find(change, id);
+        preconditions.require("safety rule " + id, existing.map(SafetyRule::version));
+        Violations violations = documentProcessor.validate(declared);
+        violations.throwIfAny();
+        check(change, id, declared, violations);
+        violations.throwIfAny();
+        SafetyRule desired = new SafetyRule(
+                id,
+                declared.controls(),
+                declared.atLeast(),
+                declared.masterSwitch(),
+                declared.waitPeriod(),
+                existing.map(SafetyRule::version).orElse(Revision.NONE));
+        SafetyRule stored = existing.filter(desired::equals).orElseGet(() -> put(change, existing, desired, ""));
+        return ResourceResponses.createdOrUpdated(existing, SafetyRuleView.of(stored), stored.version());
+    }
+
+    ResponseEntity<?> setMasterSwitch(
+            StateChange change, Preconditions preconditions, SafetyRuleId id, MasterSwitchRequest request) {
+        SafetyRule rule = find(change, id).orElseThrow(() -> notFound(id));
+        preconditions.require("safety rule " + id, Optional.of(rule.version()));
+        Violations violations = documentProcessor.validate(request);
+        if (rule.masterSwitch().isEmpty()) {
+            violations.add("masterSwitch", "safety rule " + id + " has no master switch; add one to the rule first");
+        }
+        violations.throwIfAny();
+        SafetyRule desired = rule.withMasterSwitch(request.state());
+        String reason = request.reason().map(why -> ": " + why).orElse("");
+        SafetyRule stored = desired.equals(rule) ? rule : put(change, Optional.of(rule), desired, reason);
+        return ResourceResponses.createdOrUpdated(Optional.of(rule), SafetyRuleView.of(stored), stored.version());
+    }
+
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, SafetyRuleId id) {
+        requireUserDefined(id);
+        SafetyRule rule = find(change, id).orElseThrow(() -> notFound(id));
+        preconditions.require("safety rule " + id, Optional.of(rule.version()));
+        change.record(JournalEntry.of(
+                        EventType.SAFETY_RULE_DELETED, Caller.current().name(), "Safety rule " + id + " was deleted")
+                .with(documentProcessor.toFieldMap(SafetyRuleDeclaration.of(rule))));
+        change.delete(id);
+        return ResourceResponses.noContent();
+    }
+
+    private SafetyRule put(StateChange change, Optional<SafetyRule> before, SafetyRule after, String reason) {
+        Map<String, Object> changes =
+                topologyChangeDescriber.changes(before.map(SafetyRuleDeclaration::of), SafetyRuleDeclaration.of(after));
+        String message = before.isEmpty()
+                ? "Safety rule " + after.id() + " was created"
+                : "Safety rule " + after.id() + " was updated: " + DocumentDiff.describe(changes);
+        change.record(
+                JournalEntry.of(EventType.SAFETY_RULE_DECLARED, Caller.current().name(), message + reason)
+                        .with(changes));
+        return change.put(after);
+    }
+
+    private static void check(StateView view, SafetyRuleId id, SafetyRuleDeclaration declared, Violations violations) {
+        if (id.equals(SafetyRule.ONE_REGION)) {
+            violations.add("id", id + " is a built-in rule and cannot be changed; choose another ID");
+        }
+        declared.id()
+                .filter(given -> !given.equals(id))
+                .ifPresent(given ->
+                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
+        Set<RoutingControlId> seen = new HashSet<>();
+        for (int i = 0; i < declared.controls().size(); i++) {
+            RoutingControlId control = declared.controls().get(i);
+            RoutingControlService.checkExists(view, control, "controls[" + i + "]", violations);
+            if (!seen.add(control)) {
+                violations.add("controls[" + i + "]", "is listed more than once");
+            }
+        }
+        declared.atLeast()
+                .filter(least -> least > declared.controls().size())
+                .ifPresent(least -> violations.add(
+                        "atLeast",
+                        "must not exceed the number of controls, "
+                                + declared.controls().size() + " (got " + least + ")"));
+        if (declared.atLeast().isEmpty()
+                && declared.masterSwitch().isEmpty()
+                && declared.waitPeriod().equals(Duration.ZERO)) {
+            violations.add("atLeast", "at least one of atLeast, masterSwitch and waitPeriod is required");
+        }
+    }
+
+    private static void requireUserDefined(SafetyRuleId id) {
+        if (id.equals(SafetyRule.ONE_REGION)) {
+            throw ProblemException.ofField(
+                    ProblemCode.VALIDATION_FAILED, "id", id + " is a built-in rule and cannot be deleted");
+        }
+    }
+
+    private static Optional<SafetyRule> find(StateView view, SafetyRuleId id) {
+        return view.safetyRules().stream().filter(rule -> rule.id().equals(id)).findFirst();
+    }
+
+    private static ProblemException notFound(SafetyRuleId id) {
+        return new ProblemException(
+                ProblemCode.SAFETY_RULE_NOT_FOUND,
+                "Safety rule " + id + " does not exist; GET /api/v1/safety-rules lists all safety rules.");
+    }
+}

@@ -1,0 +1,109 @@
+package dev.holdfast.region.workload;
+
+import dev.holdfast.api.ApplicationView;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.deployment.Application;
+import dev.holdfast.model.deployment.ApplicationSettings;
+import dev.holdfast.model.deployment.Deployment;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.ApplicationValidator;
+import dev.holdfast.region.declaration.DocumentDiff;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.request.DocumentProcessor;
+import dev.holdfast.region.request.ResourceResponses;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/** Reads and modifies applications within a store transaction. */
+@Component
+final class ApplicationService {
+
+    private final DocumentProcessor documentProcessor;
+
+    ApplicationService(DocumentProcessor documentProcessor) {
+        this.documentProcessor = documentProcessor;
+    }
+
+    static Application require(StateView view, ClusterId id) {
+        return view.workloads()
+                .application(id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.APPLICATION_NOT_FOUND,
+                        "Application " + id + " does not exist; GET /api/v1/applications lists all applications."));
+    }
+
+    static ApplicationView view(StateView view, Application application) {
+        return new ApplicationView(
+                application.cluster(),
+                application.settings(),
+                view.workloads().latestDeployment(application.cluster()).map(Deployment::id),
+                view.workloads().instancesOf(application.cluster()),
+                view.workloads().podSetsOf(application.cluster()),
+                application.version());
+    }
+
+    ResponseEntity<?> declare(
+            StateChange change, Preconditions preconditions, ClusterId id, ApplicationSettings declared) {
+        Optional<Application> existing = change.workloads().application(id);
+        preconditions.require("application " + id, existing.map(Application::version));
+        Violations violations = documentProcessor.validate(declared);
+        violations.throwIfAny();
+        Cluster cluster = change.cluster(id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.CLUSTER_NOT_FOUND,
+                        "An application requires a cluster with the same ID; declare cluster " + id
+                                + " first, with routes and a health check but without nodes."));
+        ApplicationValidator.check(
+                id,
+                declared,
+                cluster.settings(),
+                change.regions().stream().map(Region::id).toList(),
+                violations);
+        violations.throwIfAny();
+        Application desired =
+                new Application(id, declared, existing.map(Application::version).orElse(Revision.NONE));
+        Application stored = existing.filter(desired::equals).orElseGet(() -> put(change, existing, desired));
+        return ResourceResponses.createdOrUpdated(existing, view(change, stored), stored.version());
+    }
+
+    private Application put(StateChange change, Optional<Application> before, Application after) {
+        Map<String, Object> changes = DocumentDiff.between(
+                before.map(Application::settings)
+                        .map(documentProcessor::toFieldMap)
+                        .orElse(Map.of()),
+                documentProcessor.toFieldMap(after.settings()));
+        String message = before.isEmpty()
+                ? "Application " + after.cluster() + " was created"
+                : "Application " + after.cluster() + " was updated: " + DocumentDiff.describe(changes);
+        change.record(
+                JournalEntry.of(EventType.APPLICATION_DECLARED, Caller.current().name(), message)
+                        .about(after.cluster())
+                        .with(changes));
+        return change.workloads().put(after);
+    }
+
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id) {
+        Application application = require(change, id);
+        preconditions.require("application " + id, Optional.of(application.version()));
+        int instances = change.workloads().instancesOf(id).size();
+        change.record(JournalEntry.of(
+                        EventType.APPLICATION_DELETED,
+                        Caller.current().name(),
+                        "Application " + id + " was deleted; stopping its " + instances + " instances")
+                .about(id));
+        change.workloads().delete(id);
+        return ResourceResponses.noContent();
+    }
+}

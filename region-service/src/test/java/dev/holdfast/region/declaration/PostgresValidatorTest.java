@@ -1,0 +1,197 @@
+package dev.holdfast.region.declaration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.problem.FieldError;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.CheckType;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.ZoneId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PostgresValidatorTest {
+
+    private static final ClusterId ORDERS = new ClusterId("orders");
+
+    private static final Region EU = new Region(
+            new RegionId("eu"),
+            "Europe",
+            List.of(new ZoneId("a"), new ZoneId("b"), new ZoneId("c")),
+            Map.of(),
+            new Revision(1));
+
+    private static final String NODES = """
+            'nodes': [{'id': 'pg-1', 'region': 'eu', 'zone': 'a', 'address': '10.0.0.1:5432', 'agent': '10.0.0.1:8008'},
+                      {'id': 'pg-2', 'region': 'eu', 'zone': 'a', 'address': '10.0.0.2:5432', 'agent': '10.0.0.2:8008'}]""";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'postgresql': {}, 'redundancy': 'ACTIVE_ACTIVE'                                | redundancy",
+                "'postgresql': {}, 'routes': [{'host': 'a.org'}]                                | routes",
+                "'postgresql': {}, 'synchronization': {'path': '/sync'}                         | synchronization",
+                "'postgresql': {}, 'restart': {'url': 'http://deployer/{node}'}                 | restart",
+                "'postgresql': {}, 'check': {'interval': '2s'}                                  | check.type",
+                "'postgresql': {}, 'check': {'type': 'HTTPS'}                                   | check.type",
+                "'postgresql': {}, 'check': {'type': 'POSTGRESQL', 'timeout': '1001ms'}         | check.timeout",
+                "'postgresql': {}, 'check': {'type': 'POSTGRESQL', 'fastInterval': '1001ms'}    | check.fastInterval",
+                "'postgresql': {}, 'check': {'type': 'POSTGRESQL', 'fastInterval': '100ms'}     | check.timeout",
+                "'postgresql': {'failover': {'durability': 'ASYNC', 'timing': {'lease': '1s', 'leaseMargin': '1s'}}}"
+                        + " | postgresql.failover.timing.leaseMargin",
+                "'postgresql': {'failover': {'synchronousStandbys': 2}}   | postgresql.failover.synchronousStandbys",
+                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a/?x=1', 'when': 'AFTER'}]}} | postgresql.failover.hooks[0].url",
+                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http:a', 'when': 'AFTER'}]}} | postgresql.failover.hooks[0].url",
+                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'AFTER', 'onFailure': 'ABORT'}]}} | postgresql.failover.hooks[0].onFailure",
+                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'BEFORE', 'timeout': '6s'}]}} | postgresql.failover.hooks[0].timeout",
+                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a', 'when': 'AFTER'}, {'name': 'a', 'url': 'http://a', 'when': 'BEFORE'}]}} | postgresql.failover.hooks[1].name",
+                "'postgresql': {'failover': {'verification': {'checks': [{'name': 'a', 'database': 'd', 'sql': 'select 1'}, {'name': 'a', 'database': 'd', 'sql': 'select 1'}]}}} | postgresql.failover.verification.checks[1].name",
+                "'postgresql': {'listeners': {'readWrite': 1, 'readOnly': 1}}     | postgresql.listeners.readOnly",
+                "'postgresql': {'listeners': {'readWrite': 5001}}                | postgresql.listeners.readWrite",
+                "'postgresql': {'listeners': {'readOnly': 5000}}                  | postgresql.listeners.readOnly",
+                "'postgresql': {'parameters': {'primary_conninfo': 'x'}}    | postgresql.parameters.primary_conninfo",
+                "'postgresql': {'parameters': {'recovery_target_lsn': '0'}} | postgresql.parameters.recovery_target_lsn",
+                "'postgresql': {'parameters': {'synchronous_commit': 'off'}} | postgresql.parameters.synchronous_commit",
+                "'postgresql': {'parameters': {'wal_level': 'minimal'}}      | postgresql.parameters.wal_level",
+                "'postgresql': {'parameters': {'max_connections': 'many'}}   | postgresql.parameters.max_connections"
+            })
+    void reportsInvalidField(String settings, String field) {
+        assertThat(check("{" + settings + ", " + NODES + "}"))
+                .extracting(FieldError::field)
+                .containsExactly(field);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'postgresql': {}",
+                "'postgresql': {}, 'redundancy': 'ACTIVE_PASSIVE', 'check': {'type': 'TCP'}",
+                "'postgresql': {}, 'check': {'type': 'HTTP', 'port': 8008, 'path': '/health'}",
+                "'postgresql': {'failover': {'durability': 'QUORUM', 'synchronousStandbys': 1}}",
+                "'postgresql': {'listeners': {'readWrite': 5002, 'readOnly': 5003}}",
+                "'postgresql': {'parameters': {'max_connections': '200', 'synchronous_commit': 'remote_apply'}}",
+                "'postgresql': {'parameters': {'pg_stat_statements.max': '1000', 'work_mem': '16MB'}}",
+                "'postgresql': {'failover': {'hooks': [{'name': 'a', 'url': 'http://a/{node}', 'when': 'BEFORE', 'onFailure': 'ABORT'}]}}"
+            })
+    void acceptsValidDeclaration(String settings) {
+        assertThat(check("{" + settings + ", " + NODES + "}")).isEmpty();
+    }
+
+    @Test
+    void rejectsActivePassiveAndAgentsWithoutPostgresql() {
+        assertThat(check("{'redundancy': 'ACTIVE_PASSIVE', " + NODES + "}"))
+                .extracting(FieldError::field)
+                .containsExactly("redundancy", "nodes[0].agent", "nodes[1].agent");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.2:8008, 10.0.0.1:8008, true",
+        "HOST:8008, host:8008, false",
+        "10.0.0.2:5432, 10.0.0.1:8008, false",
+        "[:::]:8008, 10.0.0.1:8008, false"
+    })
+    void requiresDistinctAgentPerNode(String second, String first, boolean passes) {
+        String nodes = NODES.replace("10.0.0.1:8008", first).replace("10.0.0.2:8008", second);
+        assertThat(check("{'postgresql': {}, " + nodes + "}"))
+                .extracting(FieldError::field)
+                .isEqualTo(passes ? List.of() : List.of("nodes[1].agent"));
+    }
+
+    @Test
+    void portConflictNamesOwningCluster() {
+        assertThat(check("{'postgresql': {'listeners': {'readWrite': 5000}}, " + NODES + "}"))
+                .containsExactly(new FieldError(
+                        "postgresql.listeners.readWrite",
+                        "port 5000 is already used by cluster ledger; choose another port"));
+    }
+
+    @Test
+    void reportsNodeCountRequiredForSynchronousStandbys() {
+        assertThat(check("{'postgresql': {}}"))
+                .containsExactly(new FieldError(
+                        "postgresql.failover.synchronousStandbys",
+                        "requires 2 nodes (the primary and 1 to acknowledge writes), but "
+                                + "the cluster has 0; add nodes or lower this value"));
+    }
+
+    @Test
+    void toleratesMissingRequiredFields() {
+        assertThat(check("{'postgresql': {}, 'nodes': [null, {'id': 'n', 'agent': 'a:1'}]}"))
+                .isEmpty();
+    }
+
+    @Test
+    void defaultsFavorFastFailover() {
+        ClusterDeclaration declared = declaration("{'postgresql': {}}");
+        HealthCheck check = declared.check();
+
+        assertThat(declared.redundancy()).isEqualTo(Redundancy.ACTIVE_PASSIVE);
+        assertThat(check.type()).isEqualTo(CheckType.POSTGRESQL);
+        assertThat(check.interval()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(check.effectiveFastInterval()).isEqualTo(Duration.ofMillis(250));
+        assertThat(check.timeout()).isEqualTo(Duration.ofMillis(200));
+        assertThat(check.fall()).isEqualTo(3);
+        assertThat(check.rise()).isEqualTo(2);
+        assertThat(declaration("{'postgresql': {}, 'check': {'type': 'POSTGRESQL'}}"))
+                .isEqualTo(declared);
+        assertThat(declaration("{}").check()).isEqualTo(HealthCheck.DEFAULT);
+    }
+
+    @Test
+    void documentedExampleIsValidAndMatchesDefaults() throws IOException {
+        String document = Files.readString(Path.of("..", "docs", "reference/clusters.md"));
+        int begin = document.indexOf("```yaml\npostgresql:") + "```yaml\n".length();
+        String example =
+                document.substring(begin, document.indexOf("```", begin)).replace("local", "eu");
+        ClusterDeclaration declared = HoldfastJson.yamlMapper().readValue(example, ClusterDeclaration.class);
+        ClusterDeclaration defaults =
+                declaration("{'postgresql': {'listeners': {'readWrite': 5432, 'readOnly': 5433}}}");
+
+        assertThat(check(declared)).isEmpty();
+        assertThat(declared.settings()).isEqualTo(defaults.settings());
+        assertThat(declared.nodes().getFirst().failover().priority()).isEqualTo(FailoverTraits.DEFAULT_PRIORITY);
+    }
+
+    private static List<FieldError> check(String declaration) {
+        return check(declaration(declaration));
+    }
+
+    private static List<FieldError> check(ClusterDeclaration declared) {
+        Violations violations = new Violations();
+        ExistingResources existingResources = ExistingResources.of(
+                List.of(EU),
+                List.of(
+                        cluster("ledger", "{'postgresql': {'listeners': {'readWrite': 5000, 'readOnly': 5001}}}"),
+                        cluster(ORDERS.value(), "{'postgresql': {'listeners': {'readWrite': 5002}}}")),
+                List.of());
+        ClusterValidator.check(ORDERS, declared, existingResources, violations);
+        return violations.all();
+    }
+
+    private static Cluster cluster(String id, String declaration) {
+        return new Cluster(new ClusterId(id), declaration(declaration).settings(), new Revision(2));
+    }
+
+    private static ClusterDeclaration declaration(String json) {
+        return HoldfastJson.jsonMapper().readValue(json.replace('\'', '"'), ClusterDeclaration.class);
+    }
+}

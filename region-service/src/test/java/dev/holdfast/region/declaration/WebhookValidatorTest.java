@@ -1,0 +1,173 @@
+package dev.holdfast.region.declaration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.ClusterDeclaration;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.problem.FieldError;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.FailoverHook;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WebhookValidatorTest {
+
+    private static final ClusterId MAIL = new ClusterId("mail");
+
+    private static final Region EU =
+            new Region(new RegionId("eu"), "Europe", List.of(new ZoneId("a")), Map.of(), new Revision(1));
+
+    private static final String HOOKS = "'fence': 'http://pdu/off/{node}', 'promote': 'http://{address}/active'";
+
+    private static final String NODES = """
+            'nodes': [{'id': 'mail-1', 'region': 'eu', 'zone': 'a', 'address': '10.0.0.1:25'},
+                      {'id': 'mail-2', 'region': 'eu', 'zone': 'a', 'address': '10.0.0.2:25', 'priority': 200}]""";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'webhook': {H}, 'redundancy': 'ACTIVE_ACTIVE'                             | redundancy",
+                "'webhook': {H}, 'synchronization': {'path': '/sync'}                      | synchronization",
+                "'webhook': {H}, 'restart': {'url': 'http://deployer/{node}'}              | restart",
+                "'webhook': {H, 'primary': 'mail-9'}                                       | webhook.primary",
+                "'webhook': {H, 'timeout': '6s'}                                           | webhook.timeout",
+                "'webhook': {H, 'verify': 'http://me:it@node/'}                            | webhook.verify",
+                "'webhook': {H, 'rejoin': 'http:node'}                                     | webhook.rejoin",
+                "'webhook': {H, 'hooks': [{'name': 'a', 'url': 'http://a/?x', 'when': 'AFTER'}]} | webhook.hooks[0].url",
+                "'webhook': {'fence': 'http://{node', 'promote': 'http://a/'}              | webhook.fence",
+                "'webhook': {'promote': 'http://a/'}                                       | webhook.fence",
+                "'spares': {}, 'webhook': {H}                                              | webhook.rejoin",
+                "'spares': {}, 'webhook': {'promote': 'http://a/', 'primary': 'mail-1'}    | webhook.primary",
+                "'spares': {}, 'webhook': {'promote': 'http://a/', 'flapping': {'limit': 1}} | webhook.flapping",
+                "'spares': {}, 'webhook': {'promote': 'http://a/', 'timeout': '6s'}        | webhook.timeout"
+            })
+    void reportsInvalidField(String settings, String field) {
+        assertThat(check("{" + settings.replace("H", HOOKS) + ", " + NODES + "}"))
+                .extracting(FieldError::field)
+                .containsExactly(field);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'webhook': {H}",
+                "'webhook': {H, 'primary': 'mail-2'}, 'routes': [{'host': 'mail.example.com'}]",
+                "'webhook': {H, 'verify': 'https://{address}/ready', 'rejoin': 'http://{address}/standby', 'timeout': '1s'}",
+                "'webhook': {H, 'rejoin': 'http://a/'}, 'spares': {}, 'restart': {'url': 'http://deployer/{node}'}, 'synchronization': {'path': '/sync'}",
+                "'webhook': {'promote': 'http://{address}/active'}, 'redundancy': 'N_PLUS_ONE'"
+            })
+    void acceptsValidDeclaration(String settings) {
+        assertThat(check("{" + settings.replace("H", HOOKS) + ", " + NODES + "}"))
+                .isEmpty();
+    }
+
+    @Test
+    void rejectsWebhookCombinedWithPostgresqlOrAgents() {
+        assertThat(check("{'webhook': {" + HOOKS + "}, 'postgresql': {}, " + NODES + "}"))
+                .extracting(FieldError::field)
+                .contains("webhook");
+        assertThat(check("{'webhook': {" + HOOKS + "}, "
+                        + NODES.replace("'10.0.0.1:25'", "'10.0.0.1:25', 'agent': '10.0.0.1:8008'") + "}"))
+                .extracting(FieldError::field)
+                .containsExactly("nodes[0].agent");
+        assertThat(declaration("{'webhook': {" + HOOKS + "}}").redundancy()).isEqualTo(Redundancy.ACTIVE_PASSIVE);
+    }
+
+    /**
+     * Webhooks behave so differently in each kind of cluster that no cluster could keep serving through such a change.
+     */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'webhook': {H}                | 'webhook': {H}, 'spares': {} | redundancy",
+                "'webhook': {H}, 'spares': {}  | 'webhook': {H}               | redundancy",
+                "'webhook': {H}                | 'redundancy': 'ACTIVE_ACTIVE' | webhook",
+                "'spares': {}                  | 'webhook': {H}               | webhook",
+                "'spares': {}                  | 'webhook': {H}, 'spares': {} | ",
+                "'webhook': {H}, 'spares': {}  | 'spares': {}                 | "
+            })
+    void allowsAddingOrRemovingWebhookOnlyInClusterWithSpares(String present, String declared, @Nullable String field) {
+        ClusterSettings settings =
+                declaration("{" + present.replace("H", HOOKS) + "}").settings();
+        ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
+                new Cluster(MAIL, settings, new Revision(1)), List.of(), List.of(), Optional.empty());
+        Violations violations = new Violations();
+        PrimaryValidator.check(clusterSnapshot, declaration("{" + declared.replace("H", HOOKS) + "}"), violations);
+        assertThat(violations.all())
+                .extracting(FieldError::field)
+                .isEqualTo(Stream.ofNullable(field).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "'spares': {}, "})
+    void resolvesMaskedSecretOnlyForSameServers(String spares) {
+        ClusterSettings stored = declaration(
+                        "{" + spares + "'webhook': {" + HOOKS + ", 'authorization': 'Bearer it', 'hooks':"
+                                + " [{'name': 'ask', 'url': 'http://hooks/a', 'when': 'BEFORE', 'authorization': 'Bearer that'}]}}")
+                .settings();
+        ClusterDeclaration masked = ClusterDeclaration.of(MAIL, stored, List.of());
+        assertThat(HoldfastJson.jsonMapper().writeValueAsString(masked)).doesNotContain("Bearer");
+
+        Violations none = new Violations();
+        Optional<WebhookSettings> restored =
+                HookSecretResolver.resolveWebhookSecrets(masked.webhook(), Optional.of(stored), none);
+        assertThat(none.all()).isEmpty();
+        assertThat(restored).isEqualTo(stored.webhook());
+        assertThat(restored.map(WebhookSettings::failover)
+                        .flatMap(policy -> policy.hook("ask"))
+                        .flatMap(FailoverHook::authorization))
+                .contains("Bearer that");
+
+        Violations elsewhere = new Violations();
+        Optional<WebhookSettings> moved = declaration(
+                        "{'webhook': {'fence': 'http://evil/{node}', 'promote': 'http://{address}/active', 'authorization': '***'}}")
+                .webhook();
+        HookSecretResolver.resolveWebhookSecrets(moved, Optional.of(stored), elsewhere);
+        assertThat(elsewhere.all()).extracting(FieldError::field).containsExactly("webhook.authorization");
+    }
+
+    @Test
+    void gatewaySettingsContainNoSecrets() {
+        ClusterSettings settings = declaration(
+                        "{'webhook': {" + HOOKS + ", 'authorization': 'Bearer it', 'hooks':"
+                                + " [{'name': 'ask', 'url': 'http://hooks/a', 'when': 'BEFORE', 'authorization': 'Bearer that'}]}}")
+                .settings();
+
+        assertThat(HoldfastJson.jsonMapper().writeValueAsString(settings.withoutHooks()))
+                .doesNotContain("Bearer");
+        assertThat(settings.withoutHooks().failover().map(FailoverPolicy::hooks))
+                .contains(List.of());
+    }
+
+    private static List<FieldError> check(String document) {
+        Violations violations = new Violations();
+        ClusterValidator.check(
+                MAIL, declaration(document), ExistingResources.of(List.of(EU), List.of(), List.of()), violations);
+        return violations.all();
+    }
+
+    private static ClusterDeclaration declaration(String document) {
+        return HoldfastJson.jsonMapper().readValue(document.replace('\'', '"'), ClusterDeclaration.class);
+    }
+}

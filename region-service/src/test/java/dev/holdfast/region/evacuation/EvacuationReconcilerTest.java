@@ -1,0 +1,339 @@
+package dev.holdfast.region.evacuation;
+
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.node;
+import static dev.holdfast.model.StoreFixtures.region;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.GatewayTrafficView;
+import dev.holdfast.api.PrimariesApi;
+import dev.holdfast.api.RegionTrafficApi;
+import dev.holdfast.client.ServiceReplicas;
+import dev.holdfast.model.deployment.Application;
+import dev.holdfast.model.deployment.ApplicationSettings;
+import dev.holdfast.model.deployment.Resources;
+import dev.holdfast.model.deployment.RolloutPlan;
+import dev.holdfast.model.deployment.Scaling;
+import dev.holdfast.model.evacuation.Evacuation;
+import dev.holdfast.model.evacuation.EvacuationImpact;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.health.ObserverId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEvent;
+import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Limits;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.topology.RoutingControlService;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.client.ResourceAccessException;
+
+/** Uses three regions, each with two nodes and one observer, and a manual clock. */
+class EvacuationReconcilerTest {
+
+    private static final ClusterId SHOP = new ClusterId("shop");
+    private static final RegionId EU = new RegionId("eu");
+    private static final List<String> REGIONS = List.of("ap", "eu", "us");
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final EvacuationSettings SETTINGS = new EvacuationSettings(
+            TICK, true, 50, 50, Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(10));
+
+    private final SettableClock clock = new SettableClock();
+    private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
+    private final Set<String> down = new HashSet<>();
+    /**
+     * Requests per second that the gateway of each region forwards. The gateway of an unlisted region does not respond.
+     */
+    private final Map<String, Long> rates = new HashMap<>();
+
+    private final Map<String, Long> forwarded = new HashMap<>();
+    private Map<String, RegionTrafficApi> gateways = Map.of();
+    private int replicas;
+    private EvacuationReconciler reconciler = newReconciler();
+
+    private EvacuationReconciler newReconciler() {
+        RegionMonitor monitor = new RegionMonitor(
+                store,
+                () -> store.<ClusterState>read(ClusterStateReplica::readAll),
+                new RegionTrafficPoller(() -> gateways, !gateways.isEmpty(), Runnable::run, this::nanos),
+                SETTINGS.limits());
+        SwitchoverRequester requester = new SwitchoverRequester(
+                new ServiceReplicas<PrimariesApi>(() -> Map.of("failover", (cluster, request) -> {
+                    throw new ResourceAccessException("this test has no databases");
+                })),
+                Runnable::run,
+                this::nanos);
+        RenewingLease lease =
+                new RenewingLease(store, "evacuations", "replica-" + ++replicas, TICK.multipliedBy(3), this::nanos);
+        return new EvacuationReconciler(
+                store, lease, monitor, requester, SETTINGS, Thread.ofVirtual().factory());
+    }
+
+    private GatewayTrafficView trafficReport(String region) {
+        if (!rates.containsKey(region)) {
+            throw new ResourceAccessException("gateway is unreachable");
+        }
+        RegionId own = new RegionId(region);
+        long responses = forwarded.getOrDefault(region, 0L);
+        return new GatewayTrafficView(
+                false,
+                Optional.of(own),
+                List.of(new GatewayTrafficView.Forwarded(SHOP, own, responses, 0, Duration.ZERO)),
+                List.of());
+    }
+
+    private long nanos() {
+        return clock.instant().toEpochMilli() * 1_000_000;
+    }
+
+    @BeforeEach
+    void declare() {
+        store.change(change -> {
+            change.record(entry(EventType.CLUSTER_DECLARED));
+            change.put(cluster("shop"));
+            REGIONS.forEach(region -> change.put(region(region, "a")));
+            REGIONS.forEach(region -> List.of(1, 2)
+                    .forEach(number -> change.put(
+                            node(region + "-" + number, "shop", region, "a").withSynchronizedIn(Optional.of(0L)))));
+            return true;
+        });
+        updateVerdicts();
+    }
+
+    private void updateVerdicts() {
+        store.change(change -> {
+            change.record(entry(EventType.NODE_BECAME_HEALTHY).about(SHOP));
+            change.nodes().forEach(node -> {
+                HealthStatus status = down.contains(node.id().value()) ? HealthStatus.UNHEALTHY : HealthStatus.HEALTHY;
+                Optional<NodeHealth> before = change.health(node.id());
+                if (before.filter(known -> known.status() == status).isEmpty()) {
+                    change.put(new NodeHealth(
+                            node.id(),
+                            status,
+                            Optional.of(status),
+                            0,
+                            change.now(),
+                            "set by the test",
+                            before.map(NodeHealth::version).orElse(Revision.NONE)));
+                }
+            });
+            return true;
+        });
+    }
+
+    private void fail(String... nodes) {
+        down.addAll(List.of(nodes));
+        updateVerdicts();
+    }
+
+    private void run(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            clock.advance(TICK);
+            rates.forEach((region, rate) -> forwarded.merge(region, rate, Long::sum));
+            REGIONS.stream()
+                    .filter(region -> !down.contains(region + "-1"))
+                    .forEach(region -> store.heartbeat(new ObserverId("in-" + region), region + "/a", 3));
+            reconciler.reconcileAll();
+        }
+    }
+
+    private ControlSetting control(RegionId region) {
+        return store.read(view -> ControlSetting.of(view.routingControls().stream()
+                .filter(control -> control.id().equals(RoutingControlId.of(region)))
+                .findFirst()));
+    }
+
+    private Evacuation newest() {
+        return store.<List<Evacuation>>read(view -> view.evacuations()).getFirst();
+    }
+
+    private void setControl(ControlSetting setting) {
+        store.change(change -> RoutingControlService.set(change, EU, setting, "ada", "manual override"));
+    }
+
+    private List<EventType> journal() {
+        return store.<List<JournalEvent>>read(view -> view.journal(JournalFilter.ALL, Optional.empty(), 100)).stream()
+                .map(event -> event.entry().type())
+                .toList();
+    }
+
+    private static Evacuation evacuate(StateChange change) {
+        EvacuationImpact impact =
+                new EvacuationImpact(2, 0, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+        change.record(entry(EventType.EVACUATION_STARTED).about(EU));
+        return change.put(EvacuationService.newEvacuation(
+                change, EU, Evacuation.Cause.MANUAL, SETTINGS.automaticEvacuationPlan(), impact, "ada", ""));
+    }
+
+    @Test
+    void evacuatesFailedRegionAndFailsBackInStagesAfterRecovery() {
+        fail("eu-1", "eu-2");
+        run(4);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(100));
+        run(1);
+        assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
+        assertThat(newest().impact().withoutRedundancy()).isEmpty();
+        assertThat(journal()).contains(EventType.REGION_FAILED);
+
+        down.clear();
+        updateVerdicts();
+        run(60);
+        assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
+        reconciler = newReconciler();
+        run(5);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(10));
+
+        // The region fails again during failback, so the stabilization window restarts.
+        fail("eu-1", "eu-2");
+        run(1);
+        assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
+        down.clear();
+        updateVerdicts();
+        run(59);
+        assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
+        run(35);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(100));
+        assertThat(newest().phase()).isEqualTo(Evacuation.Phase.ENDED);
+    }
+
+    @Test
+    void computesImpactFromLoadBeforeFailure() {
+        store.change(change -> {
+            change.record(entry(EventType.CLUSTER_DECLARED).about(SHOP));
+            Cluster shop = change.cluster(SHOP).orElseThrow();
+            Limits limits = new Limits(
+                    Optional.empty(), Optional.empty(), false, Optional.empty(), Optional.empty(), Optional.of(100));
+            return change.put(
+                    new Cluster(SHOP, shop.settings().toBuilder().limits(limits).build(), shop.version()));
+        });
+        gateways =
+                Map.of("1", () -> trafficReport("ap"), "2", () -> trafficReport("eu"), "3", () -> trafficReport("us"));
+        reconciler = newReconciler();
+        EvacuationReconciler standby = newReconciler();
+        rates.putAll(Map.of("ap", 30L, "eu", 60L, "us", 30L));
+        for (int i = 0; i < 25; i++) {
+            run(1);
+            standby.reconcileAll();
+        }
+
+        // The gateway fails with its region, and clients move elsewhere before the failure is detected.
+        rates.remove("eu");
+        rates.putAll(Map.of("ap", 60L, "us", 60L));
+        run(3);
+        fail("eu-1", "eu-2");
+        reconciler = standby;
+        run(6);
+        EvacuationImpact impact = newest().impact();
+        assertThat(impact.requestsPerSecond()).isEqualTo(60);
+        assertThat(impact.share()).hasValue(50);
+        assertThat(impact.utilization()).hasValue(30);
+    }
+
+    @Test
+    void impactIsUnknownWithoutSampleFromHealthyRegion() {
+        fail("eu-1", "eu-2");
+        run(6);
+        assertThat(newest().impact().share()).isEmpty();
+        assertThat(newest().impact().describe()).contains("an unknown number of requests");
+    }
+
+    private void declareApplication(Optional<Scaling> scaling) {
+        ApplicationSettings.RegionSettings regional =
+                new ApplicationSettings.RegionSettings(2, Map.of(), scaling, Resources.NONE);
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            return change.workloads()
+                    .put(new Application(
+                            SHOP,
+                            new ApplicationSettings(
+                                    Map.of(EU, regional, new RegionId("us"), regional), RolloutPlan.DEFAULT, TICK),
+                            Revision.NONE));
+        });
+    }
+
+    @Test
+    void waitsForTargetInstancesBeforeMovingTraffic() {
+        declareApplication(Optional.empty());
+        fail("us-2");
+        store.change(EvacuationReconcilerTest::evacuate);
+        run(30);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(100));
+        assertThat(newest().status()).contains("instances of [shop]");
+        down.clear();
+        updateVerdicts();
+        run(1);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(90));
+    }
+
+    @Test
+    void waitsForAutoscalerBeforeMovingTraffic() {
+        declareApplication(Optional.of(
+                new Scaling(2, 8, Optional.of(100), Optional.empty(), Optional.empty(), Duration.ofMinutes(1))));
+        store.change(EvacuationReconcilerTest::evacuate);
+        run(20);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(100));
+        run(2);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(90));
+    }
+
+    @Test
+    void anotherReplicaResumesEvacuationAtAnyStage() {
+        Evacuation started = store.change(EvacuationReconcilerTest::evacuate);
+        Set<ControlSetting> seen = new LinkedHashSet<>();
+        while (newest().phase() != Evacuation.Phase.EVACUATED) {
+            run(4); // The lease duration plus one second.
+            seen.add(control(EU));
+            reconciler = newReconciler();
+        }
+        assertThat(seen)
+                .containsExactly(
+                        ControlSetting.on(90), ControlSetting.on(75), ControlSetting.on(50), ControlSetting.OFF);
+        assertThat(newest().id()).isEqualTo(started.id());
+        assertThat(journal().stream().filter(EventType.ROUTING_CONTROL_CHANGED::equals))
+                .hasSize(4);
+    }
+
+    @Test
+    void retainsLastHealthyRegionInService() {
+        fail("ap-2", "us-2", "ap-1");
+        run(8);
+        assertThat(control(new RegionId("ap"))).isEqualTo(ControlSetting.OFF);
+        // From now on only two of the three observers are live, one in each remaining region.
+        fail("eu-1", "eu-2");
+        run(20);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(100));
+    }
+
+    @Test
+    void operatorCanKeepFailedRegionOn() {
+        fail("eu-1", "eu-2");
+        run(6);
+        setControl(ControlSetting.on(100));
+        run(20);
+        assertThat(control(EU)).isEqualTo(ControlSetting.on(100));
+        assertThat(newest().phase()).isEqualTo(Evacuation.Phase.ENDED);
+        assertThat(journal()).containsOnlyOnce(EventType.REGION_FAILOVER_SKIPPED);
+    }
+}

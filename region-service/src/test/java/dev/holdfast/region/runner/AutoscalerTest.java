@@ -1,0 +1,188 @@
+package dev.holdfast.region.runner;
+
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.disabledControl;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.evacuation;
+import static dev.holdfast.model.StoreFixtures.region;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.deployment.Application;
+import dev.holdfast.model.deployment.ApplicationSettings;
+import dev.holdfast.model.deployment.Container;
+import dev.holdfast.model.deployment.Deployment;
+import dev.holdfast.model.deployment.DeploymentState;
+import dev.holdfast.model.deployment.PodSet;
+import dev.holdfast.model.deployment.Release;
+import dev.holdfast.model.deployment.Resources;
+import dev.holdfast.model.deployment.Rollout;
+import dev.holdfast.model.deployment.RolloutPlan;
+import dev.holdfast.model.deployment.Scale;
+import dev.holdfast.model.deployment.Scaling;
+import dev.holdfast.model.evacuation.Evacuation;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.Balancing;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.topology.RegionPolicy;
+import dev.holdfast.model.topology.RegionPreference;
+import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.rollout.ObservedPods;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Covers scaling by the Kubernetes autoscaler. {@link WorkloadReconcilerTest} covers scaling by Holdfast. */
+class AutoscalerTest {
+
+    private static final ClusterId SHOP = new ClusterId("shop");
+    private static final RegionId EU = new RegionId("eu");
+    private static final RegionId US = new RegionId("us");
+    private static final Scaling SCALING =
+            new Scaling(2, 10, Optional.empty(), Optional.empty(), Optional.of(50), Duration.ofMinutes(5));
+
+    private final SettableClock clock = new SettableClock();
+    private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
+    private final Map<RegionId, Integer> running = new HashMap<>(Map.of(EU, 3, US, 3));
+    private final Autoscaler autoscaler =
+            new Autoscaler(() -> TrafficRates.NONE, _ -> OptionalDouble.empty(), _ -> observedPods());
+
+    private Map<RegionId, Map<Long, ObservedPods>> observedPods() {
+        Map<RegionId, Map<Long, ObservedPods>> observed = new HashMap<>();
+        running.forEach((region, count) -> observed.put(region, Map.of(1L, new ObservedPods(true, count, Set.of()))));
+        return observed;
+    }
+
+    @BeforeEach
+    void deployed() {
+        ApplicationSettings.RegionSettings regional =
+                new ApplicationSettings.RegionSettings(3, Map.of(), Optional.of(SCALING), Resources.NONE);
+        Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            change.put(region("eu", "a"));
+            change.put(region("us", "a"));
+            change.put(cluster("shop"));
+            change.workloads()
+                    .put(new Application(
+                            SHOP,
+                            new ApplicationSettings(
+                                    Map.of(EU, regional, US, regional), RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
+                            Revision.NONE));
+            Rollout done =
+                    Rollout.waiting(Optional.empty(), change.now()).transitionTo(Rollout.Phase.DONE, change.now());
+            List.of(EU, US)
+                    .forEach(region -> change.workloads().put(new PodSet(SHOP, region, 1, 3, Set.of(), Revision.NONE)));
+            return change.workloads()
+                    .put(new Deployment(
+                            SHOP,
+                            1,
+                            new Release(
+                                    "1",
+                                    Optional.empty(),
+                                    List.of(),
+                                    Map.of(),
+                                    Optional.of(container),
+                                    Optional.empty()),
+                            RolloutPlan.DEFAULT,
+                            DeploymentState.SUCCEEDED,
+                            Map.of(EU, done, US, done),
+                            "me",
+                            change.now(),
+                            Optional.of(change.now()),
+                            Optional.empty(),
+                            Revision.NONE));
+        });
+    }
+
+    private int reconcileAndGetCount(RegionId region) {
+        Lease lease = store.acquire("deployments", "me", Duration.ofMinutes(1)).orElseThrow();
+        clock.advance(Duration.ofSeconds(1));
+        autoscaler.scale(store.read(WorkloadInventory::of), store, lease);
+        return store.<List<Scale>>read(view -> view.workloads().scalesOf(SHOP)).stream()
+                .filter(scale -> scale.region().equals(region))
+                .mapToInt(Scale::nodes)
+                .findFirst()
+                .orElse(3);
+    }
+
+    @Test
+    void prescalesOnceForEvacuationAndHoldsUntilTrafficHasMoved() {
+        Evacuation draining = store.change(change -> {
+            change.record(entry(EventType.EVACUATION_STARTED));
+            return change.put(evacuation("us", 1));
+        });
+        assertThat(reconcileAndGetCount(EU)).isEqualTo(6);
+        assertThat(reconcileAndGetCount(EU))
+                .as("before Kubernetes has created the pods")
+                .isEqualTo(6);
+        running.put(EU, 6);
+        assertThat(reconcileAndGetCount(EU)).isEqualTo(6);
+
+        store.change(change -> {
+            change.record(entry(EventType.EVACUATION_CHANGED));
+            return change.put(draining.transitionTo(Evacuation.Phase.EVACUATED, "", change.now()));
+        });
+        running.put(EU, 5);
+        assertThat(reconcileAndGetCount(EU)).isEqualTo(5);
+    }
+
+    @Test
+    void prescalesBeforeFailback() {
+        Evacuation evacuated = store.change(change -> {
+            change.record(entry(EventType.EVACUATION_STARTED).about(US));
+            change.put(disabledControl("us"));
+            return change.put(evacuation("us", 1).transitionTo(Evacuation.Phase.EVACUATED, "", change.now()));
+        });
+        running.putAll(Map.of(EU, 8, US, 2));
+        assertThat(reconcileAndGetCount(US)).isEqualTo(2);
+
+        store.change(change -> {
+            change.record(entry(EventType.EVACUATION_CHANGED));
+            return change.put(evacuated.transitionTo(Evacuation.Phase.FAILING_BACK, "", change.now()));
+        });
+        assertThat(reconcileAndGetCount(US)).isEqualTo(4);
+        assertThat(reconcileAndGetCount(US))
+                .as("before Kubernetes has created the pods")
+                .isEqualTo(4);
+    }
+
+    @Test
+    void prescalesNextPriorityRegionForAllEvacuatedTraffic() {
+        store.change(change -> {
+            change.record(entry(EventType.CLUSTER_DECLARED));
+            RegionId ap = change.put(region("ap", "a")).id();
+            Application shop = change.workloads().application(SHOP).orElseThrow();
+            Map<RegionId, ApplicationSettings.RegionSettings> regions =
+                    new HashMap<>(shop.settings().regions());
+            regions.put(ap, Objects.requireNonNull(regions.get(EU)));
+            change.workloads()
+                    .put(new Application(
+                            SHOP,
+                            new ApplicationSettings(regions, RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
+                            shop.version()));
+            Cluster cluster = change.cluster(SHOP).orElseThrow();
+            RegionPreference order = new RegionPreference(RegionPolicy.PRIORITY, List.of(US, EU, ap), Map.of());
+            change.put(new Cluster(
+                    SHOP,
+                    cluster.settings().toBuilder()
+                            .balancing(Balancing.DEFAULT.with(order))
+                            .build(),
+                    cluster.version()));
+            return change.put(evacuation("us", 1));
+        });
+        assertThat(reconcileAndGetCount(EU)).isEqualTo(6);
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of {@code synchronisation}. */
-@NullMarked
-package dev.holdfast.region.synchronisation;
-
-import org.jspecify.annotations.NullMarked;

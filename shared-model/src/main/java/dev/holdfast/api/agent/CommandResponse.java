@@ -1,0 +1,36 @@
+package dev.holdfast.api.agent;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.replication.FencingToken;
+import java.util.Optional;
+
+/**
+ * An agent's response to a command.
+ *
+ * @param detail a human-readable description of the result or failure
+ * @param retainedDirectory the location of the data directory that a rewind or clone replaced
+ * @param report the state of the node after the command, which saves a separate request
+ */
+public record CommandResponse(
+        FencingToken fencingToken,
+        CommandOutcome outcome,
+        String detail,
+        Optional<String> retainedDirectory,
+        Optional<AgentReport> report) {
+
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+    public CommandResponse {
+        retainedDirectory = requireNonNullElse(retainedDirectory, Optional.empty());
+        report = requireNonNullElse(report, Optional.empty());
+    }
+
+    /** Creates a response without a report. */
+    public static CommandResponse of(AgentCommand command, CommandOutcome outcome, String detail) {
+        return new CommandResponse(command.fencingToken(), outcome, detail, Optional.empty(), Optional.empty());
+    }
+
+    public CommandResponse withReport(AgentReport newReport) {
+        return new CommandResponse(fencingToken, outcome, detail, retainedDirectory, Optional.of(newReport));
+    }
+}

@@ -1,0 +1,24 @@
+package dev.holdfast.model.replication;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.topology.NodeId;
+
+/**
+ * A former primary that has not returned yet, so the amount of WAL that the new primary lacks is unknown.
+ *
+ * @param epoch the epoch in which the new primary was designated
+ * @param provenLossless whether the new primary provably has every acknowledged write
+ */
+public record PendingDataLossCheck(NodeId formerPrimary, long epoch, Boolean provenLossless) {
+
+    public PendingDataLossCheck {
+        // Absent in JSON written by an older version.
+        provenLossless = requireNonNullElse(provenLossless, false);
+    }
+
+    /** Creates a check for a former primary whose writes may have been lost. */
+    public PendingDataLossCheck(NodeId formerPrimary, long epoch) {
+        this(formerPrimary, epoch, false);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.holdfast.model.replication;
+
+import dev.holdfast.model.topology.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The pending work of an N+1 cluster whose spares are activated through webhooks.
+ *
+ * @param takeovers the spares that are being activated, oldest first
+ * @param rejoining the nodes that the service has not yet accepted again
+ * @param hooks the hooks that are due and not known to have been called
+ */
+public record PendingSpareWork(List<Takeover> takeovers, List<Rejoin> rejoining, List<HookRun> hooks) {
+
+    public static final PendingSpareWork NONE = new PendingSpareWork(List.of(), List.of(), List.of());
+
+    public PendingSpareWork {
+        takeovers = List.copyOf(takeovers);
+        rejoining = List.copyOf(rejoining);
+        hooks = List.copyOf(hooks);
+    }
+
+    /**
+     * A spare that is being activated to replace a node.
+     *
+     * @param epoch the epoch in which the takeover started; unique to it
+     * @param replacedNode the regular node or active spare that is replaced; empty if no specific node is replaced
+     * @param cause why the takeover was started
+     * @param since when the step started
+     * @param blocked why the step has exceeded its timeout; otherwise empty
+     */
+    public record Takeover(
+            long epoch,
+            NodeId spare,
+            Optional<NodeId> replacedNode,
+            String cause,
+            Step step,
+            Instant since,
+            Optional<String> blocked) {
+
+        public Takeover transitionTo(Step next, Instant now) {
+            return new Takeover(epoch, spare, replacedNode, cause, next, now, Optional.empty());
+        }
+
+        public Takeover blockedBy(String reason) {
+            return new Takeover(epoch, spare, replacedNode, cause, step, since, Optional.of(reason));
+        }
+    }
+
+    /** The webhook call in progress. The spare receives no traffic until all steps have succeeded. */
+    public enum Step {
+        FENCING,
+        PROMOTING,
+        VERIFYING
+    }
+
+    /**
+     * A node that must rejoin the service: a released spare, or a failed node that was to be fenced.
+     *
+     * @param epoch the epoch of the release or takeover
+     * @param due when the node has finished draining; the webhook is not called earlier
+     */
+    public record Rejoin(NodeId node, long epoch, Instant due) {}
+
+    public PendingSpareWork without(HookRun called) {
+        return new PendingSpareWork(
+                takeovers,
+                rejoining,
+                hooks.stream().filter(run -> !run.key().equals(called.key())).toList());
+    }
+}

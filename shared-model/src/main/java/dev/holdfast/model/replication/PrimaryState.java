@@ -1,0 +1,221 @@
+package dev.holdfast.model.replication;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The primary of a cluster, its timeline history, and the durability guarantee of its writes.
+ *
+ * @param primary the only node that may be primary in this epoch
+ * @param confirmed whether the node has been observed as primary since it was designated
+ * @param history every accepted timeline with its start LSN, oldest first
+ * @param previousHighestTimeline the highest timeline that any previous primary may have created, whether observed or not
+ * @param highestTimeline the highest such timeline including this primary
+ * @param guaranteed the quorum that is guaranteed to have every acknowledged write; weakened before PostgreSQL is
+ *     reconfigured, and strengthened only once earlier writes also satisfy it
+ * @param desired the quorum that PostgreSQL is configured with; implies {@code guaranteed}
+ * @param desiredSinceStep the step at which {@code desired} was set
+ * @param lease constrains a primary whose writes need no standby acknowledgment; empty if no lease is needed
+ * @param downSince since when the agent has reported the server as exited or starting without a command, or when a
+ *     failover that stopped it was aborted; empty while the server is running
+ */
+public record PrimaryState(
+        NodeId primary,
+        boolean confirmed,
+        List<TimelineStart> history,
+        int previousHighestTimeline,
+        int highestTimeline,
+        SyncQuorum guaranteed,
+        SyncQuorum desired,
+        long desiredSinceStep,
+        Optional<Lease> lease,
+        Optional<Instant> downSince) {
+
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+    public PrimaryState {
+        lease = requireNonNullElse(lease, Optional.empty());
+        downSince = requireNonNullElse(downSince, Optional.empty());
+        history = List.copyOf(history);
+        if (!desired.implies(guaranteed)) {
+            throw new IllegalArgumentException(
+                    "the desired quorum " + desired + " is weaker than the guaranteed quorum " + guaranteed);
+        }
+    }
+
+    public record TimelineStart(int timeline, Lsn at) {}
+
+    /**
+     * The time-limited right to run as primary, which the agent enforces on its own clock.
+     *
+     * @param maxDuration the longest lease that may have been granted to this primary; stored before it is granted
+     * @param acquired whether the agent has persisted that its server may run as primary only under a lease
+     * @param until the latest possible expiry of the last lease, on the store's clock. Known only after a new epoch has
+     *     been stored, because no lease is granted after that
+     */
+    public record Lease(Duration maxDuration, boolean acquired, Optional<Instant> until) {
+
+        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+        public Lease {
+            until = requireNonNullElse(until, Optional.empty());
+        }
+    }
+
+    /** Returns whether only the lease prevents the primary from acknowledging writes that a new primary would lack. */
+    public boolean reliesOnLease() {
+        return guaranteed.guaranteesNothing() && lease.filter(Lease::acquired).isPresent();
+    }
+
+    public int timeline() {
+        return history.getLast().timeline();
+    }
+
+    /** Returns whether the primary creates a timeline ID that no previous primary can have used. */
+    public boolean opensNewTimeline() {
+        return highestTimeline > previousHighestTimeline;
+    }
+
+    /** Returns whether the position is on the accepted history, that is, the node may lag but has not diverged. */
+    public boolean isOnHistory(WalPosition position) {
+        for (int index = 0; index < history.size(); index++) {
+            if (history.get(index).timeline() == position.timeline()) {
+                boolean afterStart =
+                        !position.flushed().isBefore(history.get(index).at());
+                boolean beforeEnd = index + 1 == history.size()
+                        || position.flushed().compareTo(history.get(index + 1).at()) <= 0;
+                return afterStart && beforeEnd;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Adds the position's timeline to the history if only the designated, still unconfirmed primary can have created
+     * it.
+     *
+     * @param forkedAt the LSN at which that timeline began
+     */
+    public PrimaryState includingTimeline(WalPosition position, Lsn forkedAt) {
+        if (confirmed || position.timeline() <= Math.max(previousHighestTimeline, timeline())) {
+            return this;
+        }
+        List<TimelineStart> next = new ArrayList<>(history);
+        next.add(new TimelineStart(position.timeline(), forkedAt));
+        return new PrimaryState(
+                primary,
+                false,
+                next,
+                previousHighestTimeline,
+                highestTimeline,
+                guaranteed,
+                desired,
+                desiredSinceStep,
+                lease,
+                downSince);
+    }
+
+    /** Returns the guaranteed quorum after a candidate that has every acknowledged write becomes primary. */
+    public SyncQuorum guaranteedAfterPromoting(NodeId candidate) {
+        return candidate.equals(primary) ? guaranteed : guaranteed.withRolesSwapped(primary, candidate);
+    }
+
+    /**
+     * Returns the last LSN that a node at this position shares with the accepted history; its flush LSN if its timeline
+     * is unknown.
+     */
+    public Lsn lastCommonLsn(WalPosition position) {
+        for (int index = 0; index + 1 < history.size(); index++) {
+            Lsn end = history.get(index + 1).at();
+            if (history.get(index).timeline() == position.timeline() && end.isBefore(position.flushed())) {
+                return end;
+            }
+        }
+        return position.flushed();
+    }
+
+    /**
+     * Confirms the primary on this timeline. Earlier entries with the same or a higher timeline ID are not its
+     * ancestors and are removed.
+     */
+    public PrimaryState confirmed(WalPosition position, Lsn forkedAt) {
+        List<TimelineStart> next = history;
+        if (!confirmed) {
+            next = new ArrayList<>(history);
+            next.removeIf(start -> start.timeline() >= position.timeline());
+            next.add(new TimelineStart(position.timeline(), forkedAt));
+        }
+        return new PrimaryState(
+                primary,
+                true,
+                next,
+                previousHighestTimeline,
+                highestTimeline,
+                guaranteed,
+                desired,
+                desiredSinceStep,
+                lease,
+                downSince);
+    }
+
+    public PrimaryState designate(
+            NodeId candidate, WalPosition from, SyncQuorum settings, SyncQuorum newGuaranteed, long step) {
+        return new PrimaryState(
+                candidate,
+                false,
+                history,
+                highestTimeline,
+                Math.max(highestTimeline, from.timeline() + 1),
+                newGuaranteed,
+                settings,
+                step,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    public PrimaryState withSettings(SyncQuorum newGuaranteed, SyncQuorum settings, long step) {
+        return new PrimaryState(
+                primary,
+                confirmed,
+                history,
+                previousHighestTimeline,
+                highestTimeline,
+                newGuaranteed,
+                settings,
+                step,
+                lease,
+                downSince);
+    }
+
+    public PrimaryState withLease(Optional<Lease> next) {
+        return new PrimaryState(
+                primary,
+                confirmed,
+                history,
+                previousHighestTimeline,
+                highestTimeline,
+                guaranteed,
+                desired,
+                desiredSinceStep,
+                next,
+                downSince);
+    }
+
+    public PrimaryState withDownSince(Optional<Instant> next) {
+        return new PrimaryState(
+                primary,
+                confirmed,
+                history,
+                previousHighestTimeline,
+                highestTimeline,
+                guaranteed,
+                desired,
+                desiredSinceStep,
+                lease,
+                next);
+    }
+}

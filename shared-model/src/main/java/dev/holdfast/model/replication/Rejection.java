@@ -1,0 +1,43 @@
+package dev.holdfast.model.replication;
+
+/** The reason why an action is not taken, as a code and a human-readable message. */
+public record Rejection(Code code, String reason) {
+
+    public enum Code {
+        PAUSED,
+        VERDICT_UNKNOWN,
+        /** The observers consider the primary UNHEALTHY, but its own agent reports that it is serving. */
+        PRIMARY_STILL_SERVING,
+        /** The request requires a responsive primary. */
+        PRIMARY_UNHEALTHY,
+        TOO_FEW_STANDBYS,
+        NO_CANDIDATE,
+        CANDIDATE_BEHIND,
+        FORKED_TIMELINE,
+        FLAPPING,
+        RECENTLY_ABORTED,
+        LEASE_NOT_EXPIRED,
+        /** The fence hook has not responded with success. */
+        NOT_FENCED,
+        LAG_ABOVE_MAXIMUM,
+        VERIFICATION_FAILED,
+        OPERATION_IN_PROGRESS,
+        STALE_EPOCH,
+        /** Agents have accepted higher fencing tokens than the store has recorded. */
+        STALE_RECORD,
+        /** A scheduled action could not be started in time. */
+        SCHEDULE_MISSED,
+        REASON_MISSING,
+        POINT_OF_NO_RETURN,
+        NO_FAILOVER_IN_PROGRESS,
+        /** The request applies only to standbys. */
+        NODE_IS_PRIMARY,
+        /** The request requires a reachable agent. */
+        AGENT_UNREACHABLE
+    }
+
+    @Override
+    public String toString() {
+        return code + ": " + reason;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.holdfast.model.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.topology.NodeId;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+class MaintenanceTasksTest {
+
+    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+
+    @Test
+    void recordFromOlderVersionHasNoMaintenanceTasks() {
+        PrimaryRecord record = PrimaryRecord.initial(new NodeId("a"), 1, SyncQuorum.NONE, Instant.EPOCH);
+        ObjectNode older = (ObjectNode) JSON.readTree(JSON.writeValueAsString(record));
+        older.remove("maintenanceTasks");
+
+        assertThat(JSON.readValue(older.toString(), PrimaryRecord.class)).isEqualTo(record);
+        assertThat(JSON.readValue("{}", MaintenanceTasks.class)).isEqualTo(MaintenanceTasks.NONE);
+    }
+
+    @Test
+    void digestDistinguishesParametersRegardlessOfOrder() {
+        assertThat(ServerParameters.digest(Map.of("a", "1", "b", "2")))
+                .isEqualTo(ServerParameters.digest(Map.of("b", "2", "a", "1")))
+                .isNotEqualTo(ServerParameters.digest(Map.of("a", "2", "b", "1")))
+                .isNotEqualTo(ServerParameters.digest(Map.of("a", "1")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "work_mem, 8MB, true",
+        "synchronous_commit, remote_apply, true",
+        "synchronous_commit, local, false",
+        "synchronous_commit, remote_write, false",
+        "fsync, off, false",
+        "wal_level, minimal, false",
+        "max_wal_senders, 20, true",
+        "max_wal_senders, 20.5, false",
+        "primary_conninfo, '', false",
+        "recovery_target_time, today, false"
+    })
+    void rejectsParametersThatWeakenDurability(String name, String value, boolean allowed) {
+        assertThat(ServerParameters.rejectionReason(name, value).isEmpty()).isEqualTo(allowed);
+    }
+}

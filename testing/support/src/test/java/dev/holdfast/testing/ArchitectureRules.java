@@ -1,0 +1,181 @@
+package dev.holdfast.testing;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.callConstructor;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethodWhere;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.not;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.lang.ArchRule;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/**
+ * The architecture rules for all modules. Each module has a test class that selects its packages and the rules that
+ * apply; see {@code SharedModelRulesTest} for an example.
+ */
+public final class ArchitectureRules {
+
+    private static final Set<String> SERVICES =
+            Set.of("gateway", "health", "failover", "region", "agent", "quickstart");
+
+    /**
+     * The classes that may create clocks, randomness and IDs: {@code …Configuration} classes and {@code config}
+     * packages.
+     */
+    public static final DescribedPredicate<JavaClass> WIRING = describe(
+            "wiring",
+            type -> type.getPackageName().endsWith(".config")
+                    || type.getSimpleName().endsWith("Configuration"));
+
+    /** Wall clocks, monotonic clocks, IDs, randomness and sleeping are injected, so that tests can control them. */
+    public static final ArchRule CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED = classes()
+            .that(DescribedPredicate.not(WIRING))
+            .should(not(callMethodWhere(describe(
+                    "reads a clock, sleeps, or generates IDs or random numbers",
+                    ArchitectureRules::isNondeterministic))))
+            .andShould(not(callConstructor(Random.class)))
+            .because("configuration classes inject InstantSource, a nano clock, an ID supplier and a seeded Random")
+            .allowEmptyShould(true);
+
+    /** Packages are named after features, not layers. */
+    public static final ArchRule PACKAGES_ARE_NAMED_BY_FEATURE = noClasses()
+            .should()
+            .resideInAnyPackage(
+                    "..util..",
+                    "..utils..",
+                    "..common..",
+                    "..manager..",
+                    "..impl..",
+                    "..service..",
+                    "..services..",
+                    "..controller..",
+                    "..controllers..",
+                    "..repository..",
+                    "..dto..",
+                    "..helper..")
+            .allowEmptyShould(true);
+
+    /** Settings are bound to validated records. No class reads a property directly. */
+    public static final ArchRule CONFIGURATION_IS_A_RECORD = classes()
+            .that()
+            .areAnnotatedWith(ConfigurationProperties.class)
+            .should()
+            .beRecords()
+            .allowEmptyShould(true);
+
+    public static final ArchRule NO_VALUE_ANNOTATIONS = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(Value.class)
+            .because("configuration is a validated record")
+            .allowEmptyShould(true);
+
+    /** Beans are injected through constructors. */
+    public static final ArchRule NO_FIELD_INJECTION =
+            com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_FIELD_INJECTION.allowEmptyShould(
+                    true);
+
+    public static final ArchRule NO_STANDARD_STREAMS =
+            com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS.allowEmptyShould(
+                    true);
+
+    private ArchitectureRules() {}
+
+    /** Services share only {@code shared-model} and communicate over HTTP. */
+    public static ArchRule importsNoOtherServiceThan(String own) {
+        String[] others = SERVICES.stream()
+                .filter(service -> !service.equals(own))
+                .map(service -> "dev.holdfast." + service + "..")
+                .toArray(String[]::new);
+        return noClasses()
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(others))
+                .because("services never import one another")
+                .allowEmptyShould(true);
+    }
+
+    /** Requires decision logic to be pure: no logging, clocks, I/O, Spring or threads. */
+    public static ArchRule hasNoSideEffects(String... packages) {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(packages)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                                "org.springframework..",
+                                "org.slf4j..",
+                                "jakarta.persistence..",
+                                "dev.holdfast.platform..",
+                                "java.io..",
+                                "java.net..",
+                                "java.net.http..",
+                                "java.nio..",
+                                "java.sql..",
+                                "java.util.concurrent..",
+                                "reactor..",
+                                "io.netty..")
+                        .and(DescribedPredicate.not(equivalentTo(InetAddress.class))))
+                .orShould()
+                .dependOnClassesThat()
+                .areAssignableTo(InstantSource.class)
+                .orShould()
+                .callMethod(
+                        InetAddress.class,
+                        "getByName",
+                        String.class) // An address is a plain value unless it is resolved.
+                .orShould()
+                .callMethod(InetAddress.class, "getAllByName", String.class)
+                .because("decision logic is pure: every input, including the current time, is passed as an argument");
+    }
+
+    private static boolean isNondeterministic(JavaMethodCall call) {
+        String owner = call.getTargetOwner().getName();
+        String method = call.getTarget().getName();
+        boolean withoutArguments = call.getTarget().getRawParameterTypes().isEmpty();
+        return switch (method) {
+            case "now" ->
+                withoutArguments
+                        && Set.of(
+                                        Instant.class.getName(),
+                                        LocalDate.class.getName(),
+                                        LocalDateTime.class.getName(),
+                                        OffsetDateTime.class.getName(),
+                                        ZonedDateTime.class.getName())
+                                .contains(owner);
+            case "nanoTime", "currentTimeMillis" -> owner.equals(System.class.getName());
+            case "randomUUID" -> owner.equals(UUID.class.getName());
+            case "sleep" -> owner.equals(Thread.class.getName());
+            case "systemUTC", "systemDefaultZone" -> owner.equals(Clock.class.getName());
+            case "random" -> owner.equals(Math.class.getName());
+            default -> false;
+        };
+    }
+
+    /** Excludes test classes, including those in JAR files. */
+    public static final class MainClasses implements ImportOption {
+
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains("/test-classes/") && !location.contains("-tests.jar");
+        }
+    }
+}
