@@ -64,7 +64,7 @@ public interface StateChange extends StateView {
     NodeHealth put(NodeHealth health);
 
     /** Stores the value. Its cluster must exist. */
-    ClusterPrimary put(ClusterPrimary requirePrimary);
+    ClusterPrimary put(ClusterPrimary primary);
 
     /** Stores the value. Its cluster must exist. */
     ClusterSpares put(ClusterSpares spares);

@@ -26,7 +26,7 @@ class PostgresStoreIT extends ClusterStateStoreContract {
         execute("TRUNCATE region, zone, cluster, cluster_primary, cluster_spares, cluster_traffic, routing_control,"
                 + " safety_rule, evacuation, host, application, scale, deployment, instance, node, node_health,"
                 + " node_heartbeat, observer, observer_isolation, opinion, observation, operation, lease,"
-                + " remembered_answer, journal_cursor");
+                + " idempotency_key, journal_cursor");
         return new StoreComponents(
                 opened.store(), opened.leases(), opened.observers(), opened.heartbeats(), opened.retention());
     }
@@ -40,7 +40,7 @@ class PostgresStoreIT extends ClusterStateStoreContract {
         execute("UPDATE node_heartbeat SET at = at" + back);
         execute("UPDATE journal SET at = at" + back);
         execute("UPDATE observation SET recorded_at = recorded_at" + back);
-        execute("UPDATE remembered_answer SET at = at" + back);
+        execute("UPDATE idempotency_key SET at = at" + back);
         execute("UPDATE operation SET ended_at = ended_at" + back);
     }
 

@@ -42,13 +42,13 @@ class ClusterPrimaryRow {
     @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
     ClusterPrimaryRow() {}
 
-    ClusterPrimaryRow(ClusterPrimary requirePrimary) {
-        this.cluster = requirePrimary.cluster().value();
-        this.record = ColumnCodec.write(requirePrimary.record());
-        this.paused = requirePrimary.paused().map(ColumnCodec::write).orElse(null);
-        this.scheduled = requirePrimary.scheduled().map(ColumnCodec::write).orElse(null);
-        this.hooks = requirePrimary.hooks().equals(HookRuns.NONE) ? null : ColumnCodec.write(requirePrimary.hooks());
-        this.version = requirePrimary.version().value();
+    ClusterPrimaryRow(ClusterPrimary primary) {
+        this.cluster = primary.cluster().value();
+        this.record = ColumnCodec.write(primary.record());
+        this.paused = primary.paused().map(ColumnCodec::write).orElse(null);
+        this.scheduled = primary.scheduled().map(ColumnCodec::write).orElse(null);
+        this.hooks = primary.hooks().equals(HookRuns.NONE) ? null : ColumnCodec.write(primary.hooks());
+        this.version = primary.version().value();
     }
 
     ClusterPrimary toPrimary() {

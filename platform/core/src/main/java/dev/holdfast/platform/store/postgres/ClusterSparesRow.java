@@ -27,15 +27,16 @@ class ClusterSparesRow {
     @ColumnTransformer(write = "cast(? as jsonb)")
     String active;
 
-    int lacking;
+    int shortfall;
 
     @ColumnTransformer(write = "cast(? as jsonb)")
     @Nullable
     String paused;
 
+    @Column(name = "pending_work")
     @ColumnTransformer(write = "cast(? as jsonb)")
     @Nullable
-    String work;
+    String pendingWork;
 
     long version;
 
@@ -46,9 +47,10 @@ class ClusterSparesRow {
         this.cluster = spares.cluster().value();
         this.epoch = spares.epoch();
         this.active = ColumnCodec.write(spares.active());
-        this.lacking = spares.shortfall();
+        this.shortfall = spares.shortfall();
         this.paused = spares.paused().map(ColumnCodec::write).orElse(null);
-        this.work = spares.pendingWork().equals(PendingSpareWork.NONE) ? null : ColumnCodec.write(spares.pendingWork());
+        this.pendingWork =
+                spares.pendingWork().equals(PendingSpareWork.NONE) ? null : ColumnCodec.write(spares.pendingWork());
         this.version = spares.version().value();
     }
 
@@ -57,9 +59,9 @@ class ClusterSparesRow {
                 new ClusterId(cluster),
                 epoch,
                 List.of(ColumnCodec.read(active, ClusterSpares.Activation[].class)),
-                lacking,
+                shortfall,
                 Optional.ofNullable(paused).map(json -> ColumnCodec.read(json, ClusterPrimary.Pause.class)),
-                work == null ? PendingSpareWork.NONE : ColumnCodec.read(work, PendingSpareWork.class),
+                pendingWork == null ? PendingSpareWork.NONE : ColumnCodec.read(pendingWork, PendingSpareWork.class),
                 new Revision(version));
     }
 }

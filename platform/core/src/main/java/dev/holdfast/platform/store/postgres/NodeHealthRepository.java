@@ -11,5 +11,5 @@ interface NodeHealthRepository extends Repository<NodeHealthRow, String> {
     @Query("""
             select health from NodeHealthRow health, NodeRow node
             where node.id = health.node and node.cluster = :cluster order by health.node""")
-    List<NodeHealthRow> findOf(String cluster);
+    List<NodeHealthRow> findByCluster(String cluster);
 }

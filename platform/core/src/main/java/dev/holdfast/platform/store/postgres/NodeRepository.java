@@ -12,5 +12,5 @@ interface NodeRepository extends Repository<NodeRow, String> {
 
     /** An array is a single bind parameter, regardless of the number of IDs. */
     @Query(nativeQuery = true, value = "SELECT * FROM node WHERE id = ANY(:ids) ORDER BY id")
-    List<NodeRow> findAllOf(String[] ids);
+    List<NodeRow> findByIds(String[] ids);
 }

@@ -53,7 +53,7 @@ class NodeRow {
     @Column(name = "admin_state")
     AdminState adminState;
 
-    @Column(name = "synchronised_in")
+    @Column(name = "synchronized_in")
     @Nullable
     Long synchronizedIn;
 

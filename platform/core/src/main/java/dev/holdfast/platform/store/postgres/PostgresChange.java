@@ -78,10 +78,10 @@ final class PostgresChange extends PostgresView implements StateChange {
         if (latest.isAfter(before)) {
             tables.jdbc()
                     .sql("""
-                        WITH moved AS (UPDATE revision_counter SET value = :newest RETURNING value)
-                        SELECT pg_notify(:channel, value::text) FROM moved\
+                        WITH advanced AS (UPDATE revision_counter SET value = :latest RETURNING value)
+                        SELECT pg_notify(:channel, value::text) FROM advanced\
                         """)
-                    .param("newest", latest.value())
+                    .param("latest", latest.value())
                     .param("channel", ChangeFeed.CHANNEL)
                     .query((row, number) -> latest)
                     .single();
@@ -168,7 +168,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         tables.jdbc()
                 .sql("""
                     INSERT INTO node (id, cluster_id, region_id, zone_id, host, port, weight, failover, labels,
-                        admin_state, synchronised_in, version)
+                        admin_state, synchronized_in, version)
                     SELECT id, cluster, region, zone, host, port, weight, failover, labels,
                         "adminState", "synchronizedIn", version
                     FROM jsonb_to_recordset(CAST(:rows AS jsonb)) AS given (id text, cluster text, region text,
@@ -178,7 +178,7 @@ final class PostgresChange extends PostgresView implements StateChange {
                         region_id = excluded.region_id, zone_id = excluded.zone_id, host = excluded.host,
                         port = excluded.port, weight = excluded.weight, failover = excluded.failover,
                         labels = excluded.labels, admin_state = excluded.admin_state,
-                        synchronised_in = excluded.synchronised_in, version = excluded.version\
+                        synchronized_in = excluded.synchronized_in, version = excluded.version\
                     """)
                 .param(
                         "rows",
@@ -228,13 +228,10 @@ final class PostgresChange extends PostgresView implements StateChange {
     }
 
     @Override
-    public ClusterPrimary put(ClusterPrimary requirePrimary) {
-        Optional<ClusterPrimary> stored = primary(requirePrimary.cluster());
-        requireVersion(
-                "primary of " + requirePrimary.cluster(),
-                stored.map(ClusterPrimary::version),
-                requirePrimary.version());
-        ClusterPrimaryRow row = new ClusterPrimaryRow(requirePrimary.withVersion(latest));
+    public ClusterPrimary put(ClusterPrimary primary) {
+        Optional<ClusterPrimary> stored = primary(primary.cluster());
+        requireVersion("primary of " + primary.cluster(), stored.map(ClusterPrimary::version), primary.version());
+        ClusterPrimaryRow row = new ClusterPrimaryRow(primary.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toPrimary();
     }
@@ -265,7 +262,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         tables.jdbc()
                 .sql("""
                     INSERT INTO failover_pause (pause, version) VALUES (CAST(:pause AS jsonb), :version)
-                    ON CONFLICT (one) DO UPDATE SET pause = excluded.pause, version = excluded.version\
+                    ON CONFLICT (singleton) DO UPDATE SET pause = excluded.pause, version = excluded.version\
                     """)
                 .param("pause", ColumnCodec.write(next.pause()))
                 .param("version", next.version().value())
@@ -441,7 +438,7 @@ final class PostgresChange extends PostgresView implements StateChange {
     public void putIdempotencyRecord(IdempotencyRecord response) {
         tables.jdbc()
                 .sql("""
-                    INSERT INTO remembered_answer (service, key, request_digest, status, headers, body, at)
+                    INSERT INTO idempotency_key (service, key, request_digest, status, headers, body, at)
                     VALUES (:service, :key, :requestDigest, :status, :headers, :body, :at)
                     ON CONFLICT (service, key) DO UPDATE SET request_digest = excluded.request_digest,
                         status = excluded.status, headers = excluded.headers, body = excluded.body,

@@ -31,8 +31,8 @@ final class PostgresRetention implements StoreRetention {
                 WHERE recorded_at < clock_timestamp() - :millis * interval '1 millisecond' LIMIT :batch)""";
 
     private static final String IDEMPOTENCY_RECORDS = """
-            DELETE FROM remembered_answer WHERE (service, key) IN (
-                SELECT service, key FROM remembered_answer
+            DELETE FROM idempotency_key WHERE (service, key) IN (
+                SELECT service, key FROM idempotency_key
                 WHERE at < clock_timestamp() - :millis * interval '1 millisecond' LIMIT :batch)""";
 
     private static final String OPERATIONS = """

@@ -78,7 +78,7 @@ public class PostgresStoreAutoConfiguration {
                         connections.softEvictConnections();
                     }
                 },
-                () -> migration.filter(StoreMigration::isPending).isPresent());
+                () -> migration.flatMap(StoreMigration::pendingReason));
     }
 
     @Bean
@@ -138,7 +138,9 @@ public class PostgresStoreAutoConfiguration {
             return new ReadinessStateHealthIndicator(availability) {
                 @Override
                 protected AvailabilityState getState(ApplicationAvailability state) {
-                    return migration.isPending() ? ReadinessState.REFUSING_TRAFFIC : super.getState(state);
+                    return migration.pendingReason().isPresent()
+                            ? ReadinessState.REFUSING_TRAFFIC
+                            : super.getState(state);
                 }
             };
         }

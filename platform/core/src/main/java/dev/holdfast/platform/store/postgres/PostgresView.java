@@ -96,7 +96,7 @@ class PostgresView implements StateView {
     @Override
     public List<Region> regions() {
         Map<String, List<ZoneRow>> zones =
-                tables.zones().findAllInOrder().stream().collect(Collectors.groupingBy(zone -> zone.key.region));
+                tables.zones().findAllOrdered().stream().collect(Collectors.groupingBy(zone -> zone.key.region));
         return tables.regions().findAllByOrderById().stream()
                 .map(region -> region.toRegion(zones.getOrDefault(region.id, List.of())))
                 .toList();
@@ -105,7 +105,7 @@ class PostgresView implements StateView {
     @Override
     public Optional<Region> region(RegionId id) {
         return find(RegionRow.class, id.value())
-                .map(region -> region.toRegion(tables.zones().findOf(id.value())));
+                .map(region -> region.toRegion(tables.zones().findByRegion(id.value())));
     }
 
     @Override
@@ -139,7 +139,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<Node> nodes(Collection<NodeId> ids) {
-        return tables.nodes().findAllOf(values(ids)).stream()
+        return tables.nodes().findByIds(values(ids)).stream()
                 .map(NodeRow::toNode)
                 .toList();
     }
@@ -153,7 +153,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<NodeHealth> healthOf(ClusterId cluster) {
-        return tables.health().findOf(cluster.value()).stream()
+        return tables.health().findByCluster(cluster.value()).stream()
                 .map(NodeHealthRow::toHealth)
                 .toList();
     }
@@ -245,21 +245,21 @@ class PostgresView implements StateView {
 
     @Override
     public List<NodeOpinion> opinionsOn(NodeId node) {
-        return tables.opinions().findOn(node.value()).stream()
+        return tables.opinions().findByNode(node.value()).stream()
                 .map(OpinionRow::toOpinion)
                 .toList();
     }
 
     @Override
     public List<NodeOpinion> opinions() {
-        return tables.opinions().findAllInOrder().stream()
+        return tables.opinions().findAllOrdered().stream()
                 .map(OpinionRow::toOpinion)
                 .toList();
     }
 
     @Override
     public List<NodeOpinion> opinionsOnSuspectNodes() {
-        return tables.opinions().findOnDoubtful().stream()
+        return tables.opinions().findBySuspectNodes().stream()
                 .map(OpinionRow::toOpinion)
                 .toList();
     }
@@ -321,7 +321,7 @@ class PostgresView implements StateView {
     @Override
     public Optional<IdempotencyRecord> idempotencyRecord(String service, String key) {
         return tables.jdbc()
-                .sql("SELECT * FROM remembered_answer WHERE service = :service AND key = :key")
+                .sql("SELECT * FROM idempotency_key WHERE service = :service AND key = :key")
                 .param("service", service)
                 .param("key", key)
                 .query((row, number) -> new IdempotencyRecord(

@@ -2,10 +2,13 @@ package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.flywaydb.core.Flyway;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
@@ -13,6 +16,8 @@ import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 /**
  * Migrates the store's schema at startup or, if the store is unreachable, as soon as it becomes reachable. Until then,
  * the service runs without a store and is not ready. Any other migration failure at startup is fatal.
+ *
+ * <p>A store that predates the baseline schema is rejected without being modified.
  */
 final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
 
@@ -20,9 +25,17 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+    /** The first migration of the schema that preceded {@code V1__baseline.sql}. */
+    private static final String PRE_BASELINE_SCRIPT = "V1__cluster_state.sql";
+
+    private static final String PRE_BASELINE_MESSAGE = "the cluster-state store was created by an earlier version of"
+            + " Holdfast (migration " + PRE_BASELINE_SCRIPT + ") and cannot be upgraded; it has not been modified."
+            + " Set spring.datasource.url to an empty database and declare the topology again, or keep running the"
+            + " earlier version";
+
     private final ThreadFactory threads;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile boolean pending;
+    private volatile @Nullable String pendingReason;
 
     /**
      * Creates the migration strategy.
@@ -33,15 +46,15 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
         this.threads = threads;
     }
 
-    /** Returns whether the schema may be older than this service requires. */
-    boolean isPending() {
-        return pending;
+    /** Returns why the store must not be used yet, or empty if its schema is up to date. */
+    Optional<String> pendingReason() {
+        return Optional.ofNullable(pendingReason);
     }
 
     @Override
     public void migrate(Flyway flyway) {
         try {
-            flyway.migrate();
+            checkAndMigrate(flyway);
         } catch (RuntimeException e) {
             if (!(StoreExceptionTranslator.translate(e) instanceof StoreUnavailableException)) {
                 throw e;
@@ -49,7 +62,7 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
             log.warn(
                     "the cluster-state store is unreachable; starting without it and migrating when it becomes available",
                     e);
-            pending = true;
+            pendingReason = "the schema of the cluster-state store is not up to date yet";
             threads.newThread(() -> retryUntilMigrated(flyway)).start();
         }
     }
@@ -59,18 +72,28 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
         closed.countDown();
     }
 
+    private void checkAndMigrate(Flyway flyway) {
+        // Stored documents use other field names there, so reading them would silently drop data.
+        if (Arrays.stream(flyway.info().applied())
+                .anyMatch(applied -> PRE_BASELINE_SCRIPT.equals(applied.getScript()))) {
+            pendingReason = PRE_BASELINE_MESSAGE;
+            throw new IllegalStateException(PRE_BASELINE_MESSAGE);
+        }
+        flyway.migrate();
+    }
+
     private void retryUntilMigrated(Flyway flyway) {
         String lastLoggedReason = "";
         while (!awaitClose()) {
             try {
-                flyway.migrate();
-                pending = false;
+                checkAndMigrate(flyway);
+                pendingReason = null;
                 log.info("the schema of the cluster-state store is up to date");
                 return;
             } catch (RuntimeException e) {
                 String reason = String.valueOf(e.getMessage());
                 if (!reason.equals(lastLoggedReason)) {
-                    log.warn("cannot migrate the schema of the cluster-state store yet; retrying", e);
+                    log.warn("cannot migrate the schema of the cluster-state store yet; retrying: {}", reason, e);
                 }
                 lastLoggedReason = reason;
             }

@@ -3,7 +3,7 @@ package dev.holdfast.platform.store.postgres;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -53,19 +53,19 @@ final class StoreTransactions {
     private final PlatformTransactionManager manager;
     private final JdbcTemplate jdbc;
     private final Runnable onReadOnlyServer;
-    private final BooleanSupplier migrationPending;
+    private final Supplier<Optional<String>> migrationPending;
 
     /**
      * Creates the transaction runner.
      *
      * @param onReadOnlyServer called when a connected server turns out not to be the primary
-     * @param migrationPending whether the schema may still be older than this service requires
+     * @param migrationPending why the schema is not usable yet, or empty if it is
      */
     StoreTransactions(
             PlatformTransactionManager manager,
             JdbcTemplate jdbc,
             Runnable onReadOnlyServer,
-            BooleanSupplier migrationPending) {
+            Supplier<Optional<String>> migrationPending) {
         this.manager = manager;
         this.jdbc = jdbc;
         this.onReadOnlyServer = onReadOnlyServer;
@@ -104,11 +104,9 @@ final class StoreTransactions {
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException("nested store calls are not allowed");
         }
-        if (migrationPending.getAsBoolean()) {
-            throw new StoreUnavailableException(
-                    "the schema of the cluster-state store is not up to date yet",
-                    new SQLTransientException("this service migrates the schema as soon as it reaches the store"));
-        }
+        migrationPending.get().ifPresent(reason -> {
+            throw new StoreUnavailableException(reason, new SQLTransientException("the schema migration is pending"));
+        });
         for (int attempt = 1; ; attempt++) {
             try {
                 return call.get();

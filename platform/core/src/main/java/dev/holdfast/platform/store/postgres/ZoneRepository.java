@@ -7,8 +7,8 @@ import org.springframework.data.repository.Repository;
 interface ZoneRepository extends Repository<ZoneRow, ZoneRow.Key> {
 
     @Query("from ZoneRow zone order by zone.key.region, zone.position")
-    List<ZoneRow> findAllInOrder();
+    List<ZoneRow> findAllOrdered();
 
     @Query("from ZoneRow zone where zone.key.region = :region order by zone.position")
-    List<ZoneRow> findOf(String region);
+    List<ZoneRow> findByRegion(String region);
 }

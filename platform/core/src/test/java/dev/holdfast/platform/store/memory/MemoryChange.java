@@ -190,15 +190,13 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public ClusterPrimary put(ClusterPrimary requirePrimary) {
+    public ClusterPrimary put(ClusterPrimary primary) {
         requireVersion(
-                "primary of " + requirePrimary.cluster(),
-                primary(requirePrimary.cluster()).map(ClusterPrimary::version),
-                requirePrimary.version());
-        require(
-                cluster(requirePrimary.cluster()).isPresent(),
-                "cluster " + requirePrimary.cluster() + " does not exist");
-        ClusterPrimary stored = requirePrimary.withVersion(revision());
+                "primary of " + primary.cluster(),
+                primary(primary.cluster()).map(ClusterPrimary::version),
+                primary.version());
+        require(cluster(primary.cluster()).isPresent(), "cluster " + primary.cluster() + " does not exist");
+        ClusterPrimary stored = primary.withVersion(revision());
         tables().primaries.put(stored.cluster(), stored);
         return stored;
     }

@@ -1,0 +1,301 @@
+-- The schema of the cluster-state store. IDs sort bytewise (COLLATE "C"), as they do in Java. Values that queries
+-- compare, filter or page by are columns; documents that are only read as a whole are jsonb.
+
+CREATE TABLE revision_counter (
+    singleton boolean PRIMARY KEY DEFAULT true CHECK (singleton),
+    value bigint NOT NULL CHECK (value >= 0)
+);
+COMMENT ON TABLE revision_counter IS 'The latest revision. Its row lock serializes changes. Written by every service.';
+INSERT INTO revision_counter (value) VALUES (0);
+
+CREATE TABLE region (
+    id text COLLATE "C" PRIMARY KEY,
+    display_name text NOT NULL,
+    labels jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE region IS 'Regions. Written by region-service.';
+
+CREATE TABLE zone (
+    region_id text COLLATE "C" NOT NULL REFERENCES region ON DELETE CASCADE,
+    id text COLLATE "C" NOT NULL,
+    position integer NOT NULL,
+    PRIMARY KEY (region_id, id)
+);
+COMMENT ON TABLE zone IS 'The zones of each region, in declaration order. Written by region-service.';
+
+CREATE TABLE cluster (
+    id text COLLATE "C" PRIMARY KEY,
+    settings jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE cluster IS 'Clusters and their settings. Written by region-service.';
+
+CREATE TABLE node (
+    id text COLLATE "C" PRIMARY KEY,
+    cluster_id text COLLATE "C" NOT NULL REFERENCES cluster ON DELETE CASCADE,
+    region_id text COLLATE "C" NOT NULL,
+    zone_id text COLLATE "C" NOT NULL,
+    host text NOT NULL,
+    port integer NOT NULL CHECK (port BETWEEN 1 AND 65535),
+    weight integer NOT NULL CHECK (weight BETWEEN 0 AND 1000),
+    failover jsonb NOT NULL,
+    labels jsonb NOT NULL,
+    admin_state text NOT NULL CHECK (admin_state IN ('ENABLED', 'DRAINING', 'MAINTENANCE')),
+    synchronized_in bigint CHECK (synchronized_in >= 0),
+    version bigint NOT NULL CHECK (version > 0),
+    FOREIGN KEY (region_id, zone_id) REFERENCES zone
+);
+COMMENT ON TABLE node IS 'Cluster members. Written by region-service.';
+CREATE INDEX node_cluster ON node (cluster_id);
+CREATE INDEX node_zone ON node (region_id, zone_id);
+
+CREATE TABLE node_health (
+    node_id text COLLATE "C" PRIMARY KEY REFERENCES node ON DELETE CASCADE,
+    status text NOT NULL CHECK (status IN ('HEALTHY', 'UNHEALTHY', 'UNKNOWN')),
+    decided text CHECK (decided IN ('HEALTHY', 'UNHEALTHY')),
+    incarnation bigint NOT NULL CHECK (incarnation >= 0),
+    since timestamptz NOT NULL,
+    reason text NOT NULL,
+    degraded boolean NOT NULL,
+    version bigint NOT NULL CHECK (version > 0),
+    CHECK (status = 'UNKNOWN' OR (decided IS NOT NULL AND decided = status)),
+    CHECK (NOT degraded OR decided IS NOT DISTINCT FROM 'HEALTHY')
+);
+COMMENT ON TABLE node_health IS 'The health verdict on each node. Written by health-service.';
+
+CREATE TABLE node_heartbeat (
+    node_id text COLLATE "C" PRIMARY KEY REFERENCES node ON DELETE CASCADE,
+    at timestamptz NOT NULL
+) WITH (fillfactor = 50);
+COMMENT ON TABLE node_heartbeat IS 'The latest heartbeat that each node sent. Written by health-service.';
+
+CREATE TABLE observer (
+    id text COLLATE "C" PRIMARY KEY,
+    location text NOT NULL,
+    declared_observers integer NOT NULL CHECK (declared_observers > 0),
+    heartbeat_at timestamptz NOT NULL
+) WITH (fillfactor = 50);
+COMMENT ON TABLE observer IS 'Replicas of health-service and their latest heartbeat. Written by health-service.';
+
+CREATE TABLE observer_isolation (
+    observer_id text COLLATE "C" PRIMARY KEY REFERENCES observer ON DELETE CASCADE
+);
+COMMENT ON TABLE observer_isolation IS
+    'Isolated observers. A separate table, so that heartbeats never wait for a change. Written by health-service.';
+
+CREATE TABLE opinion (
+    node_id text COLLATE "C" NOT NULL REFERENCES node ON DELETE CASCADE,
+    observer_id text COLLATE "C" NOT NULL REFERENCES observer ON DELETE CASCADE,
+    opinion text NOT NULL CHECK (opinion IN ('UP', 'DOWN')),
+    since timestamptz NOT NULL,
+    evidence jsonb NOT NULL,
+    falls jsonb NOT NULL,
+    failed_for_ms bigint NOT NULL CHECK (failed_for_ms >= 0),
+    PRIMARY KEY (node_id, observer_id)
+);
+COMMENT ON TABLE opinion IS 'The current opinion of each observer on each node. Written by health-service.';
+COMMENT ON COLUMN opinion.falls IS 'Recent transitions to DOWN, oldest first. Flap damping resumes from them.';
+COMMENT ON COLUMN opinion.failed_for_ms IS
+    'How long checks had been failing when the opinion became DOWN; 0 if it is UP or the duration is unknown.';
+CREATE INDEX opinion_observer ON opinion (observer_id);
+
+CREATE TABLE observation (
+    id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    node_id text COLLATE "C" NOT NULL,
+    observer_id text COLLATE "C" NOT NULL,
+    opinion text NOT NULL CHECK (opinion IN ('UP', 'DOWN')),
+    since timestamptz NOT NULL,
+    evidence jsonb NOT NULL,
+    recorded_at timestamptz NOT NULL
+);
+COMMENT ON TABLE observation IS 'The history of opinions, kept until retention deletes it. Written by health-service.';
+CREATE INDEX observation_recorded_at ON observation (recorded_at);
+
+CREATE TABLE cluster_primary (
+    cluster_id text COLLATE "C" PRIMARY KEY REFERENCES cluster ON DELETE CASCADE,
+    record jsonb NOT NULL,
+    paused jsonb,
+    scheduled jsonb,
+    hooks jsonb,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE cluster_primary IS
+    'The primary and failover state of each active-passive cluster. Written by failover-service.';
+
+CREATE TABLE cluster_spares (
+    cluster_id text COLLATE "C" PRIMARY KEY REFERENCES cluster ON DELETE CASCADE,
+    epoch bigint NOT NULL CHECK (epoch >= 0),
+    active jsonb NOT NULL,
+    shortfall integer NOT NULL CHECK (shortfall >= 0),
+    paused jsonb,
+    pending_work jsonb,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE cluster_spares IS 'The active spares of each N+1 cluster. Written by failover-service.';
+
+CREATE TABLE failover_pause (
+    singleton boolean PRIMARY KEY DEFAULT true CHECK (singleton),
+    pause jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE failover_pause IS
+    'At most one row. While it exists, no automatic failover starts. Written by failover-service.';
+
+CREATE TABLE cluster_traffic (
+    cluster_id text COLLATE "C" PRIMARY KEY REFERENCES cluster ON DELETE CASCADE,
+    fault jsonb,
+    cache_purged bigint NOT NULL CHECK (cache_purged >= 0),
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE cluster_traffic IS 'Injected faults and cache purges. Written by region-service.';
+
+CREATE TABLE routing_control (
+    id text COLLATE "C" PRIMARY KEY,
+    region_id text COLLATE "C" NOT NULL REFERENCES region ON DELETE CASCADE,
+    cluster_id text COLLATE "C" REFERENCES cluster ON DELETE CASCADE,
+    control jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE routing_control IS
+    'Whether a region, or a cluster in it, receives traffic. No row means on. Written by region-service.';
+
+CREATE TABLE safety_rule (
+    id text COLLATE "C" PRIMARY KEY,
+    rule jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE safety_rule IS 'Rules that restrict changes to routing controls. Written by region-service.';
+
+CREATE TABLE host (
+    id text COLLATE "C" PRIMARY KEY,
+    region_id text COLLATE "C" NOT NULL REFERENCES region,
+    host jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE host IS 'Machines that run instances. Written by region-service.';
+
+CREATE TABLE application (
+    cluster_id text COLLATE "C" PRIMARY KEY REFERENCES cluster ON DELETE CASCADE,
+    application jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0)
+);
+COMMENT ON TABLE application IS 'The application of each cluster. Written by region-service.';
+
+CREATE TABLE deployment (
+    cluster_id text COLLATE "C" NOT NULL REFERENCES application ON DELETE CASCADE,
+    number bigint NOT NULL CHECK (number > 0),
+    deployment jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0),
+    PRIMARY KEY (cluster_id, number)
+);
+COMMENT ON TABLE deployment IS 'Deployments of releases. Written by region-service.';
+
+CREATE TABLE instance (
+    node_id text COLLATE "C" PRIMARY KEY,
+    application text COLLATE "C" NOT NULL,
+    host_id text COLLATE "C" NOT NULL REFERENCES host,
+    port integer NOT NULL,
+    instance jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0),
+    UNIQUE (host_id, port)
+);
+COMMENT ON TABLE instance IS 'Instances on hosts, kept until the process has exited. Written by region-service.';
+
+CREATE TABLE evacuation (
+    region_id text COLLATE "C" NOT NULL REFERENCES region ON DELETE CASCADE,
+    number bigint NOT NULL CHECK (number > 0),
+    evacuation jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0),
+    PRIMARY KEY (region_id, number)
+);
+COMMENT ON TABLE evacuation IS 'Region evacuations. Written by region-service.';
+
+CREATE TABLE scale (
+    cluster_id text COLLATE "C" NOT NULL REFERENCES application ON DELETE CASCADE,
+    region_id text COLLATE "C" NOT NULL,
+    scale jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0),
+    PRIMARY KEY (cluster_id, region_id)
+);
+COMMENT ON TABLE scale IS 'Instance counts of autoscaled regions. Written by region-service.';
+
+CREATE TABLE pod_set (
+    application text COLLATE "C" NOT NULL,
+    region_id text COLLATE "C" NOT NULL,
+    release bigint NOT NULL CHECK (release > 0),
+    pod_set jsonb NOT NULL,
+    version bigint NOT NULL CHECK (version > 0),
+    PRIMARY KEY (application, region_id, release)
+);
+COMMENT ON TABLE pod_set IS 'Releases on Kubernetes, kept until their objects are deleted. Written by region-service.';
+
+CREATE TABLE journal (
+    revision bigint PRIMARY KEY CHECK (revision > 0),
+    at timestamptz NOT NULL,
+    type text NOT NULL,
+    actor text NOT NULL,
+    region_id text COLLATE "C",
+    cluster_id text COLLATE "C",
+    node_id text COLLATE "C",
+    message text NOT NULL,
+    evidence jsonb NOT NULL,
+    trace_id text
+);
+COMMENT ON TABLE journal IS 'One event for each revision. Rows are never updated. Written by every service.';
+CREATE INDEX journal_cluster ON journal (cluster_id, revision);
+CREATE INDEX journal_node ON journal (node_id, revision);
+CREATE INDEX journal_region ON journal (region_id, revision);
+CREATE INDEX journal_type ON journal (type, revision);
+
+CREATE TABLE operation (
+    id uuid PRIMARY KEY,
+    type text NOT NULL,
+    cluster_id text COLLATE "C" NOT NULL,
+    node_id text COLLATE "C",
+    state text NOT NULL
+        CHECK (state IN ('RUNNING', 'WAITING_FOR_OPERATOR', 'CANCELLING', 'SUCCEEDED', 'FAILED', 'CANCELLED')),
+    active boolean NOT NULL GENERATED ALWAYS AS (state IN ('RUNNING', 'WAITING_FOR_OPERATOR', 'CANCELLING')) STORED,
+    parameters jsonb NOT NULL,
+    steps jsonb NOT NULL,
+    started_by text NOT NULL,
+    started_at timestamptz NOT NULL,
+    ended_at timestamptz,
+    outcome text,
+    version bigint NOT NULL UNIQUE CHECK (version > 0)
+);
+COMMENT ON TABLE operation IS
+    'Long-running operations, kept until retention deletes them. Written by failover-service.';
+CREATE UNIQUE INDEX operation_one_active_per_cluster ON operation (cluster_id) WHERE active;
+CREATE INDEX operation_cluster ON operation (cluster_id, version);
+CREATE INDEX operation_ended_at ON operation (ended_at) WHERE NOT active;
+
+CREATE TABLE lease (
+    name text COLLATE "C" PRIMARY KEY,
+    holder text NOT NULL,
+    fencing_token bigint NOT NULL CHECK (fencing_token > 0),
+    expires_at timestamptz NOT NULL
+) WITH (fillfactor = 50);
+COMMENT ON TABLE lease IS
+    'Leases. An expired row is kept until retention deletes it, so that the next grant has a higher fencing token.';
+
+CREATE TABLE idempotency_key (
+    service text NOT NULL,
+    key text NOT NULL,
+    request_digest text NOT NULL,
+    status integer NOT NULL CHECK (status BETWEEN 100 AND 599),
+    headers text NOT NULL,
+    body text NOT NULL,
+    at timestamptz NOT NULL,
+    PRIMARY KEY (service, key)
+);
+COMMENT ON TABLE idempotency_key IS
+    'Stored responses to requests with an idempotency key. Written by the service that the row names.';
+CREATE INDEX idempotency_key_at ON idempotency_key (at);
+
+CREATE TABLE journal_cursor (
+    consumer text PRIMARY KEY,
+    revision bigint NOT NULL CHECK (revision >= 0)
+);
+COMMENT ON TABLE journal_cursor IS
+    'The last revision that each journal consumer has processed. Written by that consumer.';

@@ -1,0 +1,51 @@
+package dev.holdfast.platform.store.postgres;
+
+import dev.holdfast.api.json.StoredFormat;
+import dev.holdfast.model.health.ProbeResult;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.ScheduledSwitchover;
+import dev.holdfast.model.routing.RoutingControl;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.traffic.Fault;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Pins the documents in the store's jsonb columns. */
+class StoreFormatsTest {
+
+    @Test
+    void topologyFormatsAreUnchanged() {
+        StoredFormat.verify(
+                "topology",
+                Map.of(
+                        "cluster.settings", ClusterSettings.class,
+                        "node.failover", FailoverTraits.class,
+                        "cluster_traffic.fault", Fault.class,
+                        "routing_control.control", RoutingControl.class));
+    }
+
+    @Test
+    void healthFormatsAreUnchanged() {
+        StoredFormat.verify("health", Map.of("opinion.evidence", ProbeResult.class));
+    }
+
+    @Test
+    void failoverFormatsAreUnchanged() {
+        StoredFormat.verify(
+                "failover",
+                Map.of(
+                        "cluster_primary.record", PrimaryRecord.class,
+                        "cluster_primary.paused", ClusterPrimary.Pause.class,
+                        "cluster_primary.scheduled", ScheduledSwitchover.class,
+                        "cluster_primary.hooks", HookRuns.class,
+                        "cluster_spares.active", ClusterSpares.Activation[].class,
+                        "cluster_spares.paused", ClusterPrimary.Pause.class,
+                        "cluster_spares.pending_work", PendingSpareWork.class,
+                        "failover_pause.pause", ClusterPrimary.Pause.class));
+    }
+}
