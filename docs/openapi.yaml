@@ -383,7 +383,7 @@ paths:
           application/yaml:
             schema:
               $ref: "#/components/schemas/ClusterDeclaration"
-            example: "routes:\n- host: \"web.example.com\"\n  pathPrefix: \"/\"\ncheck:\n  path: \"/health\"\n  interval: \"1s\"\n  timeout: \"500ms\"\nsynchronisation:\n  path: \"/health\"\nnodes:\n- id: \"web-1\"\n  region: \"local\"\n  zone: \"a\"\n  address: \"127.0.0.1:8081\"\n- id: \"web-2\"\n  region: \"local\"\n  zone: \"b\"\n  address: \"127.0.0.1:8082\"\n  weight: 2\n"
+            example: "routes:\n- host: \"web.example.com\"\n  pathPrefix: \"/\"\ncheck:\n  path: \"/health\"\n  interval: \"1s\"\n  timeout: \"500ms\"\nsynchronization:\n  path: \"/health\"\nnodes:\n- id: \"web-1\"\n  region: \"local\"\n  zone: \"a\"\n  address: \"127.0.0.1:8081\"\n- id: \"web-2\"\n  region: \"local\"\n  zone: \"b\"\n  address: \"127.0.0.1:8082\"\n  weight: 2\n"
           application/json:
             schema:
               $ref: "#/components/schemas/ClusterDeclaration"
@@ -395,7 +395,7 @@ paths:
                 path: "/health"
                 interval: "1s"
                 timeout: "500ms"
-              synchronisation:
+              synchronization:
                 path: "/health"
               nodes:
               - id: "web-1"
@@ -666,7 +666,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -722,7 +722,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -778,7 +778,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -842,7 +842,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -906,7 +906,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -961,7 +961,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -1107,12 +1107,12 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
-  /api/v1/clusters/{id}/nodes/{node}/reinitialise:
+  /api/v1/clusters/{id}/nodes/{node}/reinitialize:
     post:
       tags:
       - "PostgreSQL"
       summary: "Reinitialize a standby"
-      description: "Replaces its data with a clone of the primary and retains the old data temporarily. Follow progress in `servicing.clones` of the primary state."
+      description: "Replaces its data with a clone of the primary and retains the old data temporarily. Follow progress in `maintenanceTasks.clones` of the primary state."
       operationId: "reinitializeStandby"
       parameters:
       - name: "id"
@@ -1139,7 +1139,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/ReinitialiseRequest"
+              $ref: "#/components/schemas/ReinitializeRequest"
             example:
               reason: "Checksum failure"
       responses:
@@ -1164,7 +1164,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -1653,7 +1653,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -1709,7 +1709,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem404"
         "409":
-          description: "Rejected with `failover-refused`; see `refusal` and `detail`"
+          description: "Rejected with `failover-rejected`; see `rejection` and `detail`"
           content:
             application/problem+json: {}
         "412":
@@ -2223,6 +2223,62 @@ paths:
         "503":
           $ref: "#/components/responses/Problem503"
     x-service: "region-service"
+  /api/v1/evacuations/{id}/failback:
+    post:
+      tags:
+      - "Evacuations"
+      summary: "Fail back to a region"
+      description: "Restores traffic in stages while the region is healthy. Primaries do not move back."
+      operationId: "failBackToRegion"
+      parameters:
+      - name: "id"
+        in: "path"
+        required: true
+        schema:
+          type: "string"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+        description: "Evacuation ID, returned when the evacuation starts."
+      - $ref: "#/components/parameters/If-Match"
+      - $ref: "#/components/parameters/If-None-Match"
+      - $ref: "#/components/parameters/Idempotency-Key"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeploymentActionRequest"
+            example:
+              reason: "Repair completed"
+        required: true
+        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"stages\": [100], \"hold\": \"0s\"}}\n```"
+      responses:
+        "202":
+          description: "Accepted"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EvacuationView"
+        "400":
+          $ref: "#/components/responses/Problem400"
+        "401":
+          $ref: "#/components/responses/Problem401"
+        "403":
+          $ref: "#/components/responses/Problem403"
+        "404":
+          $ref: "#/components/responses/Problem404"
+        "409":
+          $ref: "#/components/responses/Problem409"
+        "412":
+          $ref: "#/components/responses/Problem412"
+        "413":
+          $ref: "#/components/responses/Problem413"
+        "415":
+          $ref: "#/components/responses/Problem415"
+        "422":
+          $ref: "#/components/responses/Problem422"
+        "503":
+          $ref: "#/components/responses/Problem503"
+    x-service: "region-service"
   /api/v1/evacuations/{id}/pause:
     post:
       tags:
@@ -2309,62 +2365,6 @@ paths:
       responses:
         "202":
           description: "Resumed"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/EvacuationView"
-        "400":
-          $ref: "#/components/responses/Problem400"
-        "401":
-          $ref: "#/components/responses/Problem401"
-        "403":
-          $ref: "#/components/responses/Problem403"
-        "404":
-          $ref: "#/components/responses/Problem404"
-        "409":
-          $ref: "#/components/responses/Problem409"
-        "412":
-          $ref: "#/components/responses/Problem412"
-        "413":
-          $ref: "#/components/responses/Problem413"
-        "415":
-          $ref: "#/components/responses/Problem415"
-        "422":
-          $ref: "#/components/responses/Problem422"
-        "503":
-          $ref: "#/components/responses/Problem503"
-    x-service: "region-service"
-  /api/v1/evacuations/{id}/return:
-    post:
-      tags:
-      - "Evacuations"
-      summary: "Fail back to a region"
-      description: "Restores traffic in stages while the region is healthy. Primaries do not move back."
-      operationId: "failBackToRegion"
-      parameters:
-      - name: "id"
-        in: "path"
-        required: true
-        schema:
-          type: "string"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-        description: "Evacuation ID, returned when the evacuation starts."
-      - $ref: "#/components/parameters/If-Match"
-      - $ref: "#/components/parameters/If-None-Match"
-      - $ref: "#/components/parameters/Idempotency-Key"
-      - $ref: "#/components/parameters/dryRun"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/DeploymentActionRequest"
-            example:
-              reason: "Repair completed"
-        required: true
-        description: "On the quickstart, send these requests once first:\n\n```\nPUT /api/v1/regions/backup {\"zones\": [\"a\"]}\nPOST /api/v1/regions/backup/evacuations {\"plan\": {\"stages\": [100], \"hold\": \"0s\"}}\n```"
-      responses:
-        "202":
-          description: "Accepted"
           content:
             application/json:
               schema:
@@ -2915,7 +2915,7 @@ paths:
             - "NODE_DECLARED"
             - "NODE_DELETED"
             - "NODE_ADMIN_STATE_CHANGED"
-            - "NODE_SYNCHRONISED"
+            - "NODE_SYNCHRONIZED"
             - "NODE_BECAME_HEALTHY"
             - "NODE_BECAME_DEGRADED"
             - "NODE_BECAME_UNHEALTHY"
@@ -2927,14 +2927,14 @@ paths:
             - "OPERATION_STEP_STARTED"
             - "OPERATION_STEP_COMPLETED"
             - "OPERATION_STEP_FAILED"
-            - "OPERATION_WAITS_FOR_OPERATOR"
+            - "OPERATION_WAITING_FOR_OPERATOR"
             - "OPERATION_CANCEL_REQUESTED"
             - "OPERATION_SUCCEEDED"
             - "OPERATION_FAILED"
             - "OPERATION_CANCELLED"
-            - "PRIMARY_APPOINTED"
+            - "CLUSTER_BOOTSTRAPPED"
             - "PRIMARY_SUSPECTED"
-            - "PRIMARY_TRUSTED"
+            - "PRIMARY_SUSPICION_CLEARED"
             - "PRIMARY_STOPPED"
             - "PRIMARY_RESTARTED"
             - "FAILOVER_STARTED"
@@ -2944,9 +2944,9 @@ paths:
             - "FAILOVER_RECOVERING"
             - "FAILOVER_COMPLETED"
             - "FAILOVER_CANCELLED"
-            - "FAILOVER_GIVEN_UP"
+            - "FAILOVER_ABORTED"
             - "FAILOVER_BLOCKED"
-            - "FAILOVER_REFUSED"
+            - "FAILOVER_REJECTED"
             - "FAILOVERS_ACKNOWLEDGED"
             - "FAILOVER_PAUSED"
             - "FAILOVER_RESUMED"
@@ -2958,19 +2958,19 @@ paths:
             - "ENDPOINTS_WITHDRAWN"
             - "PUBLICATION_FAILED"
             - "PUBLICATION_RECOVERED"
-            - "NODE_CLONE_ORDERED"
-            - "NODE_RESTART_ORDERED"
+            - "NODE_CLONE_REQUESTED"
+            - "NODE_RESTART_REQUESTED"
             - "NODE_RESTARTED"
-            - "NODE_RESTART_GIVEN_UP"
+            - "NODE_RESTART_ABORTED"
             - "PARAMETERS_ROLLOUT_STARTED"
             - "PARAMETERS_ROLLED_OUT"
-            - "PARAMETERS_REFUSED"
-            - "FILES_RELOADED"
+            - "PARAMETERS_REJECTED"
+            - "CONFIGURATION_RELOADED"
             - "DRIFT_DETECTED"
             - "DURABILITY_RESTORED"
             - "DURABILITY_DEGRADED"
             - "READINESS_CHANGED"
-            - "LOSS_DETERMINED"
+            - "DATA_LOSS_MEASURED"
             - "FORMER_PRIMARY_REJOINED"
             - "CONSISTENCY_CHECKED"
             - "CONSISTENCY_CHECK_FAILED"
@@ -2987,7 +2987,7 @@ paths:
             - "ROUTING_CONTROL_CHANGED"
             - "SAFETY_RULE_DECLARED"
             - "SAFETY_RULE_DELETED"
-            - "STANDBY_CATCHES_UP"
+            - "STANDBY_CATCHING_UP"
             - "HOST_DECLARED"
             - "HOST_DELETED"
             - "APPLICATION_DECLARED"
@@ -2999,7 +2999,7 @@ paths:
             - "DEPLOYMENT_ABORTED"
             - "INSTANCES_CHANGED"
             - "REGION_FAILED"
-            - "REGION_KEPT"
+            - "REGION_FAILOVER_SKIPPED"
             - "EVACUATION_STARTED"
             - "EVACUATION_CHANGED"
             - "EVACUATION_ENDED"
@@ -3106,7 +3106,7 @@ paths:
             - "NODE_DECLARED"
             - "NODE_DELETED"
             - "NODE_ADMIN_STATE_CHANGED"
-            - "NODE_SYNCHRONISED"
+            - "NODE_SYNCHRONIZED"
             - "NODE_BECAME_HEALTHY"
             - "NODE_BECAME_DEGRADED"
             - "NODE_BECAME_UNHEALTHY"
@@ -3118,14 +3118,14 @@ paths:
             - "OPERATION_STEP_STARTED"
             - "OPERATION_STEP_COMPLETED"
             - "OPERATION_STEP_FAILED"
-            - "OPERATION_WAITS_FOR_OPERATOR"
+            - "OPERATION_WAITING_FOR_OPERATOR"
             - "OPERATION_CANCEL_REQUESTED"
             - "OPERATION_SUCCEEDED"
             - "OPERATION_FAILED"
             - "OPERATION_CANCELLED"
-            - "PRIMARY_APPOINTED"
+            - "CLUSTER_BOOTSTRAPPED"
             - "PRIMARY_SUSPECTED"
-            - "PRIMARY_TRUSTED"
+            - "PRIMARY_SUSPICION_CLEARED"
             - "PRIMARY_STOPPED"
             - "PRIMARY_RESTARTED"
             - "FAILOVER_STARTED"
@@ -3135,9 +3135,9 @@ paths:
             - "FAILOVER_RECOVERING"
             - "FAILOVER_COMPLETED"
             - "FAILOVER_CANCELLED"
-            - "FAILOVER_GIVEN_UP"
+            - "FAILOVER_ABORTED"
             - "FAILOVER_BLOCKED"
-            - "FAILOVER_REFUSED"
+            - "FAILOVER_REJECTED"
             - "FAILOVERS_ACKNOWLEDGED"
             - "FAILOVER_PAUSED"
             - "FAILOVER_RESUMED"
@@ -3149,19 +3149,19 @@ paths:
             - "ENDPOINTS_WITHDRAWN"
             - "PUBLICATION_FAILED"
             - "PUBLICATION_RECOVERED"
-            - "NODE_CLONE_ORDERED"
-            - "NODE_RESTART_ORDERED"
+            - "NODE_CLONE_REQUESTED"
+            - "NODE_RESTART_REQUESTED"
             - "NODE_RESTARTED"
-            - "NODE_RESTART_GIVEN_UP"
+            - "NODE_RESTART_ABORTED"
             - "PARAMETERS_ROLLOUT_STARTED"
             - "PARAMETERS_ROLLED_OUT"
-            - "PARAMETERS_REFUSED"
-            - "FILES_RELOADED"
+            - "PARAMETERS_REJECTED"
+            - "CONFIGURATION_RELOADED"
             - "DRIFT_DETECTED"
             - "DURABILITY_RESTORED"
             - "DURABILITY_DEGRADED"
             - "READINESS_CHANGED"
-            - "LOSS_DETERMINED"
+            - "DATA_LOSS_MEASURED"
             - "FORMER_PRIMARY_REJOINED"
             - "CONSISTENCY_CHECKED"
             - "CONSISTENCY_CHECK_FAILED"
@@ -3178,7 +3178,7 @@ paths:
             - "ROUTING_CONTROL_CHANGED"
             - "SAFETY_RULE_DECLARED"
             - "SAFETY_RULE_DELETED"
-            - "STANDBY_CATCHES_UP"
+            - "STANDBY_CATCHING_UP"
             - "HOST_DECLARED"
             - "HOST_DELETED"
             - "APPLICATION_DECLARED"
@@ -3190,7 +3190,7 @@ paths:
             - "DEPLOYMENT_ABORTED"
             - "INSTANCES_CHANGED"
             - "REGION_FAILED"
-            - "REGION_KEPT"
+            - "REGION_FAILOVER_SKIPPED"
             - "EVACUATION_STARTED"
             - "EVACUATION_CHANGED"
             - "EVACUATION_ENDED"
@@ -5345,6 +5345,62 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
   schemas:
+    ActiveFailover:
+      type: "object"
+      properties:
+        kind:
+          type: "string"
+          enum:
+          - "AUTOMATIC_FAILOVER"
+          - "MANUAL_FAILOVER"
+          - "SWITCHOVER"
+          - "SPARE_ACTIVATION"
+          description: "Kind of role change."
+        formerPrimary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Primary at the start."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        cause:
+          type: "string"
+          description: "Human-readable cause."
+        target:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Candidate requested by the operator, if any."
+        allowDataLoss:
+          type: "string"
+          description: "Operator's reason for allowing data loss. Absent unless allowed."
+        lastFailedCandidate:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Last candidate whose promotion timed out."
+        catchingUp:
+          $ref: "#/components/schemas/ActiveFailoverCatchingUp"
+          description: "Candidate that is fetching missing WAL before promotion, if any."
+    ActiveFailoverCatchingUp:
+      type: "object"
+      properties:
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the candidate."
+        source:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Standby that supplies the WAL. Absent once the candidate must detach."
+        end:
+          type: "string"
+          example: "16/B374D848"
+          description: "LSN that covers every acknowledged write."
     AdminStateRequest:
       type: "object"
       properties:
@@ -5384,11 +5440,11 @@ components:
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Node ID."
-        accepted:
-          $ref: "#/components/schemas/OrderNumber"
+        acceptedToken:
+          $ref: "#/components/schemas/FencingToken"
           description: "Highest fencing token persisted. Commands with lower tokens are rejected."
-        lastOrder:
-          $ref: "#/components/schemas/OrderAnswer"
+        lastCommand:
+          $ref: "#/components/schemas/CommandResponse"
           description: "Result of the last command, if any."
         state:
           type: "string"
@@ -5421,7 +5477,7 @@ components:
           type: "boolean"
           description: "Whether PostgreSQL is stopped and wrote a shutdown checkpoint."
         position:
-          $ref: "#/components/schemas/Position"
+          $ref: "#/components/schemas/WalPosition"
           description: "Timeline and flush LSN, if known."
         forkedAt:
           type: "string"
@@ -5436,7 +5492,7 @@ components:
           $ref: "#/components/schemas/AgentReportSender"
           description: "Synchronous replication state. Primary only."
         clonedBy:
-          $ref: "#/components/schemas/OrderNumber"
+          $ref: "#/components/schemas/FencingToken"
           description: "Token of the command that cloned the data directory. Absent if it is not a clone."
         replayed:
           type: "string"
@@ -5454,15 +5510,15 @@ components:
           type: "integer"
           format: "int32"
           description: "PostgreSQL version number, such as 180001."
-        lastFreeze:
-          $ref: "#/components/schemas/AgentReportFreeze"
+        lastPause:
+          $ref: "#/components/schemas/AgentReportProcessPause"
           description: "Last process pause or clock jump detected."
-        keptDirectories:
+        retainedDirectories:
           type: "array"
           items:
             type: "string"
           description: "Replaced data directories that are still retained."
-        restartedFor:
+        lastRestartId:
           type: "string"
           description: "ID of the last completed restart command."
         parameters:
@@ -5474,16 +5530,16 @@ components:
             type: "string"
           description: "Replication slots that Holdfast created on this server."
         exposure:
-          $ref: "#/components/schemas/Exposure"
+          $ref: "#/components/schemas/DataLossExposure"
           description: "Remaining lease and WAL that other nodes may lack."
-    AgentReportFreeze:
+    AgentReportProcessPause:
       type: "object"
       properties:
         at:
           type: "string"
           format: "date-time"
           description: "Detection time."
-        lasted:
+        duration:
           type: "string"
           example: "500ms"
           description: "Duration of the pause."
@@ -5494,8 +5550,8 @@ components:
     AgentReportSender:
       type: "object"
       properties:
-        inForce:
-          $ref: "#/components/schemas/Synchronous"
+        effective:
+          $ref: "#/components/schemas/SyncQuorum"
           description: "Synchronous quorum applied by every WAL sender."
         since:
           type: "string"
@@ -5513,7 +5569,7 @@ components:
         regions:
           type: "object"
           additionalProperties:
-            $ref: "#/components/schemas/ApplicationSettingsInRegion"
+            $ref: "#/components/schemas/ApplicationSettingsRegionSettings"
           minProperties: 1
           description: "Settings for each region in which the application runs, by region ID."
         rollout:
@@ -5525,7 +5581,7 @@ components:
           description: "Time allowed for an instance to shut down before it is killed. Defaults to `30s`."
       required:
       - "regions"
-    ApplicationSettingsInRegion:
+    ApplicationSettingsRegionSettings:
       type: "object"
       properties:
         nodes:
@@ -5654,34 +5710,6 @@ components:
           description: "Overrides of the chart's values. Defaults to none."
       required:
       - "archive"
-    CheckResult:
-      type: "object"
-      properties:
-        name:
-          type: "string"
-          description: "Name of the consistency check."
-        outcome:
-          type: "string"
-          enum:
-          - "SAME"
-          - "DIFFERENT"
-          - "UNDECIDED"
-          - "FAILED"
-          description: "Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming."
-        standby:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Standby compared with the primary."
-        onPrimary:
-          type: "string"
-          description: "Last query result on the primary."
-        onStandby:
-          type: "string"
-          description: "Last query result on the standby."
-        detail:
-          type: "string"
-          description: "Reason that the check failed or was undecided."
     ClusterDeclaration:
       type: "object"
       properties:
@@ -5730,8 +5758,8 @@ components:
           type: "string"
           example: "500ms"
           description: "Time that a drain waits for in-flight requests. Defaults to `30s`."
-        synchronisation:
-          $ref: "#/components/schemas/SynchronisationHook"
+        synchronization:
+          $ref: "#/components/schemas/SynchronizationHook"
           description: "Endpoint that must return 200 before a joining node receives traffic. Defaults to none."
         restart:
           $ref: "#/components/schemas/RestartHook"
@@ -5789,7 +5817,7 @@ components:
           type: "string"
           format: "date-time"
           description: "Activation time."
-        lost:
+        replacedNode:
           type: "string"
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
@@ -5818,6 +5846,29 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
+    CommandResponse:
+      type: "object"
+      properties:
+        fencingToken:
+          $ref: "#/components/schemas/FencingToken"
+          description: "Fencing token of the command."
+        outcome:
+          type: "string"
+          enum:
+          - "IN_PROGRESS"
+          - "DONE"
+          - "FAILED"
+          - "SUPERSEDED"
+          description: "Command status."
+        detail:
+          type: "string"
+          description: "Human-readable result or error."
+        retainedDirectory:
+          type: "string"
+          description: "Location of the data directory that a rewind or clone replaced."
+        report:
+          $ref: "#/components/schemas/AgentReport"
+          description: "Node state after the command. Absent when nested in a report."
     ConfirmRequest:
       type: "object"
       properties:
@@ -5850,6 +5901,34 @@ components:
       - "database"
       - "name"
       - "sql"
+    ConsistencyCheckResult:
+      type: "object"
+      properties:
+        name:
+          type: "string"
+          description: "Name of the consistency check."
+        outcome:
+          type: "string"
+          enum:
+          - "SAME"
+          - "DIFFERENT"
+          - "UNDECIDED"
+          - "FAILED"
+          description: "Comparison result. `UNDECIDED` means that concurrent writes changed the result or no standby was streaming."
+        standby:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Standby compared with the primary."
+        onPrimary:
+          type: "string"
+          description: "Last query result on the primary."
+        onStandby:
+          type: "string"
+          description: "Last query result on the standby."
+        detail:
+          type: "string"
+          description: "Reason that the check failed or was undecided."
     Container:
       type: "object"
       properties:
@@ -5874,6 +5953,30 @@ components:
       required:
       - "image"
       - "port"
+    DataLossExposure:
+      type: "object"
+      properties:
+        leaseRemaining:
+          type: "string"
+          example: "500ms"
+          description: "Remaining lease time. Absent if the node needs no lease."
+        lastKnownLsn:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last end of the cluster's WAL known to this node."
+        divergedWal:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/DivergedWal"
+          description: "Recent ranges of diverged WAL, oldest first."
+        drift:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/Drift"
+          description: "Recent changes to the node that Holdfast did not make, oldest first."
+        conditions:
+          $ref: "#/components/schemas/NodeConditions"
+          description: "Conditions that affect failover and that health checks do not see."
     DegradeRequest:
       type: "object"
       properties:
@@ -5901,8 +6004,8 @@ components:
           description: "Application ID."
         release:
           $ref: "#/components/schemas/Release"
-          description: "Release to deploy. Set either this or `again`."
-        again:
+          description: "Release to deploy. Set either this or `redeploy`."
+        redeploy:
           type: "string"
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
@@ -5937,11 +6040,11 @@ components:
           - "RUNNING"
           - "PAUSED"
           - "HALTED"
-          - "RETURNING"
+          - "ROLLING_BACK"
           - "SUCCEEDED"
           - "FAILED"
           - "ABORTED"
-          description: "Overall state. `HALTED` waits for an operator after a region failed; `RETURNING` is a rollback in progress."
+          description: "Overall state. `HALTED` waits for an operator after a region failed; `ROLLING_BACK` is a rollback in progress."
         regions:
           type: "object"
           additionalProperties:
@@ -5966,7 +6069,7 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
-    DivergedTail:
+    DivergedWal:
       type: "object"
       properties:
         epoch:
@@ -5974,15 +6077,15 @@ components:
           format: "int64"
           description: "Epoch in which the diverged WAL was replaced."
         extent:
-          $ref: "#/components/schemas/DivergedTailExtent"
+          $ref: "#/components/schemas/DivergedWalExtent"
           description: "Range of the diverged WAL, if known."
-        kept:
+        retainedDirectory:
           type: "string"
           description: "Directory on the node that holds the old data while the agent retains it."
-        how:
+        rejoinMethod:
           type: "string"
           description: "Whether the node was rewound or cloned, and why."
-    DivergedTailExtent:
+    DivergedWalExtent:
       type: "object"
       properties:
         from:
@@ -6070,6 +6173,46 @@ components:
           maximum: 100
           minimum: 0
           description: "Maximum percentage of serving nodes ejected at once. Defaults to `50`."
+    EvacuationImpact:
+      type: "object"
+      properties:
+        nodes:
+          type: "integer"
+          format: "int32"
+          description: "Number of nodes expected to serve in the region."
+        requestsPerSecond:
+          type: "number"
+          format: "double"
+          description: "Requests per second that would move to other regions."
+        share:
+          type: "integer"
+          format: "int32"
+          description: "The region's percentage of total traffic, if known."
+        utilization:
+          type: "integer"
+          format: "int32"
+          description: "Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`."
+        overloaded:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters that would exceed their capacity."
+        withoutRedundancy:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters that would have at most one serving node."
+        primaries:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Clusters whose primary is in the region."
     EvacuationPlan:
       type: "object"
       properties:
@@ -6087,7 +6230,7 @@ components:
           type: "string"
           example: "500ms"
           description: "Time that each stage must stay healthy. Defaults to `1m`."
-        maxUtilisation:
+        maxUtilization:
           type: "integer"
           format: "int32"
           maximum: 1000
@@ -6134,18 +6277,18 @@ components:
         cause:
           type: "string"
           enum:
-          - "ORDERED"
+          - "MANUAL"
           - "FAILURE"
-          description: "`ORDERED` by an operator, or started by a region `FAILURE`. Only the latter fails back automatically."
+          description: "`MANUAL` if an operator started it, or `FAILURE` if the region failed. Only the latter fails back automatically."
         phase:
           type: "string"
           enum:
-          - "LEAVING"
+          - "DRAINING"
           - "MOVING_PRIMARIES"
-          - "AWAY"
-          - "RETURNING"
+          - "EVACUATED"
+          - "FAILING_BACK"
           - "ENDED"
-          description: "Current phase. `LEAVING` drains traffic, `AWAY` is fully evacuated, and `RETURNING` fails back."
+          description: "Current phase. `DRAINING` moves traffic out, `EVACUATED` has moved all of it, and `FAILING_BACK` restores it."
         moved:
           type: "integer"
           format: "int32"
@@ -6160,12 +6303,12 @@ components:
           type: "string"
           format: "date-time"
           description: "Start time of the current phase or stage."
-        fitSince:
+        healthySince:
           type: "string"
           format: "date-time"
           description: "Time since which the evacuated region, or the current stage, has been healthy."
         impact:
-          $ref: "#/components/schemas/Impact"
+          $ref: "#/components/schemas/EvacuationImpact"
           description: "Impact estimated at the start."
         plan:
           $ref: "#/components/schemas/EvacuationPlan"
@@ -6195,7 +6338,7 @@ components:
         primary:
           $ref: "#/components/schemas/PrimaryView"
           description: "Stored primary state. Absent before bootstrap."
-        promise:
+        phaseDescription:
           type: "string"
           description: "Guarantee that holds in the current phase."
         verdict:
@@ -6210,18 +6353,18 @@ components:
           items:
             type: "string"
           description: "Transitions that would happen now, with reasons."
-        orders:
+        commands:
           type: "array"
           items:
             type: "string"
           description: "Commands that would be sent now."
-        inaction:
-          $ref: "#/components/schemas/Refusal"
+        blockedReason:
+          $ref: "#/components/schemas/Rejection"
           description: "Reason that the primary is not being replaced despite a fault."
-        automaticFailover:
-          $ref: "#/components/schemas/Refusal"
+        automaticFailoverBlockedReason:
+          $ref: "#/components/schemas/Rejection"
           description: "Reason that automatic failover would not start if the primary failed now. Absent if it would."
-        silent:
+        unreachable:
           type: "object"
           additionalProperties:
             type: "string"
@@ -6231,30 +6374,6 @@ components:
           additionalProperties:
             $ref: "#/components/schemas/AgentReport"
           description: "Report of each agent, by node ID."
-    Exposure:
-      type: "object"
-      properties:
-        lease:
-          type: "string"
-          example: "500ms"
-          description: "Remaining lease time. Absent if the node needs no lease."
-        knownEnd:
-          type: "string"
-          example: "16/B374D848"
-          description: "Last end of the cluster's WAL known to this node."
-        diverged:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/DivergedTail"
-          description: "Recent ranges of diverged WAL, oldest first."
-        drift:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/Drift"
-          description: "Recent changes to the node that Holdfast did not make, oldest first."
-        conditions:
-          $ref: "#/components/schemas/NodeConditions"
-          description: "Conditions that affect failover and that health checks do not see."
     FailoverHook:
       type: "object"
       properties:
@@ -6284,8 +6403,8 @@ components:
           type: "string"
           enum:
           - "CONTINUE"
-          - "REFUSE"
-          description: "`CONTINUE` records the failure. `REFUSE` aborts a switchover, but never a failover. Defaults to `CONTINUE`."
+          - "ABORT"
+          description: "`CONTINUE` records the failure. `ABORT` aborts a switchover, but never a failover. Defaults to `CONTINUE`."
         authorization:
           type: "string"
           description: "Value of the `Authorization` header. Responses mask it as `***`; send `***` to keep the stored value. Defaults to none."
@@ -6433,7 +6552,7 @@ components:
           type: "array"
           items:
             $ref: "#/components/schemas/FailoverReadinessCondition"
-          description: "Obstacles, followed by warnings."
+          description: "Blocking conditions, followed by warnings."
     FailoverReadinessCondition:
       type: "object"
       properties:
@@ -6491,11 +6610,11 @@ components:
           - "RUNNING"
           - "BLOCKED"
           - "COMPLETED"
-          - "IN_DOUBT"
+          - "CONSISTENCY_CHECK_FAILED"
           - "INTERRUPTED"
           - "CANCELLED"
-          - "GIVEN_UP"
-          description: "Current state. `IN_DOUBT` completed, but a consistency check differed or failed; `GIVEN_UP` was aborted."
+          - "ABORTED"
+          description: "Current state. `CONSISTENCY_CHECK_FAILED` means that the failover completed, but a check differed or failed."
         kind:
           type: "string"
           description: "One of `AUTOMATIC_FAILOVER`, `MANUAL_FAILOVER`, `SWITCHOVER` and `SPARE_ACTIVATION`."
@@ -6508,7 +6627,7 @@ components:
         allowDataLoss:
           type: "string"
           description: "Operator's reason for allowing data loss. Absent unless allowed."
-        former:
+        formerPrimary:
           type: "string"
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
@@ -6534,18 +6653,18 @@ components:
           type: "string"
           format: "date-time"
           description: "End time. Absent until it has ended."
-        loss:
+        dataLossSummary:
           type: "string"
           description: "Human-readable data loss, or its upper bound until the former primary rejoins."
-        lost:
+        dataLoss:
           type: "array"
           items:
-            $ref: "#/components/schemas/FailoverReportLost"
+            $ref: "#/components/schemas/FailoverReportDataLoss"
           description: "Measured data loss for each former primary."
         rejoined:
           type: "array"
           items:
-            $ref: "#/components/schemas/FailoverReportRejoined"
+            $ref: "#/components/schemas/FailoverReportRejoinedNode"
           description: "Replaced nodes that have rejoined, oldest first."
         verification:
           $ref: "#/components/schemas/FailoverReportVerification"
@@ -6565,7 +6684,7 @@ components:
             type: "integer"
             format: "int64"
           description: "Revisions of the related journal events."
-    FailoverReportLost:
+    FailoverReportDataLoss:
       type: "object"
       properties:
         node:
@@ -6581,14 +6700,14 @@ components:
           type: "integer"
           format: "int64"
           description: "Number of commits in that WAL, acknowledged or not. Absent if unknown."
-        kept:
+        retainedDirectory:
           type: "string"
           description: "Directory on the node that holds the old data while the agent retains it."
         foundAt:
           type: "string"
           format: "date-time"
           description: "Time of the measurement."
-        told:
+        message:
           type: "string"
           description: "Human-readable summary."
         revision:
@@ -6601,15 +6720,15 @@ components:
         name:
           type: "string"
           description: "One of `detect`, `fence`, `promote`, `route`, `verify` and `recover`."
-        began:
+        startedAt:
           type: "string"
           format: "date-time"
           description: "Start time."
-        took:
+        duration:
           type: "string"
           example: "500ms"
           description: "Duration. Absent while the phase is in progress."
-    FailoverReportRejoined:
+    FailoverReportRejoinedNode:
       type: "object"
       properties:
         node:
@@ -6617,7 +6736,7 @@ components:
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Node ID."
-        how:
+        rejoinMethod:
           type: "string"
           description: "Whether the node resumed streaming, was rewound or was cloned."
         bytes:
@@ -6628,7 +6747,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Number of commits in the diverged WAL. These were not necessarily acknowledged."
-        kept:
+        retainedDirectory:
           type: "string"
           description: "Directory on the node that holds the old data while the agent retains it."
         at:
@@ -6656,7 +6775,7 @@ components:
         checks:
           type: "array"
           items:
-            $ref: "#/components/schemas/CheckResult"
+            $ref: "#/components/schemas/ConsistencyCheckResult"
           description: "Results of the declared consistency checks."
     FailoverRequest:
       type: "object"
@@ -6723,6 +6842,17 @@ components:
           type: "string"
           example: "500ms"
           description: "Duration of the fault, from `1s` to `24h`. Required."
+    FencingToken:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Fencing epoch."
+        step:
+          type: "integer"
+          format: "int64"
+          description: "Counter that increases with each change of the primary state, across epochs."
     FieldError:
       type: "object"
       properties:
@@ -6745,7 +6875,7 @@ components:
           type: "string"
           example: "500ms"
           description: "Period over which transitions are counted. Defaults to `10m`."
-        proof:
+        recoveryPeriod:
           type: "string"
           example: "500ms"
           description: "Time for which a damped node must pass every check. Defaults to `5m`."
@@ -6813,10 +6943,10 @@ components:
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Region of this gateway, if configured."
-        led:
+        forwarded:
           type: "array"
           items:
-            $ref: "#/components/schemas/GatewayTrafficViewLed"
+            $ref: "#/components/schemas/GatewayTrafficViewForwarded"
           description: "Request counters by cluster and region since the gateway started."
         distances:
           type: "array"
@@ -6839,7 +6969,7 @@ components:
           type: "number"
           format: "double"
           description: "Percentage of connection attempts that failed."
-    GatewayTrafficViewLed:
+    GatewayTrafficViewForwarded:
       type: "object"
       properties:
         cluster:
@@ -6852,7 +6982,7 @@ components:
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Destination region."
-        answers:
+        responses:
           type: "integer"
           format: "int64"
           description: "Cumulative number of completed attempts, including those without a response."
@@ -6860,7 +6990,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Cumulative number of attempts with a 5xx status or no response."
-        waited:
+        totalLatency:
           type: "string"
           example: "500ms"
           description: "Cumulative response time of all attempts."
@@ -6876,62 +7006,6 @@ components:
         tls:
           type: "boolean"
           description: "Whether to connect with TLS. Defaults to `false`."
-    Handover:
-      type: "object"
-      properties:
-        kind:
-          type: "string"
-          enum:
-          - "AUTOMATIC_FAILOVER"
-          - "MANUAL_FAILOVER"
-          - "SWITCHOVER"
-          - "SPARE_ACTIVATION"
-          description: "Kind of role change."
-        former:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Primary at the start."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        cause:
-          type: "string"
-          description: "Human-readable cause."
-        target:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Candidate requested by the operator, if any."
-        allowDataLoss:
-          type: "string"
-          description: "Operator's reason for allowing data loss. Absent unless allowed."
-        lastTried:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Last candidate whose promotion timed out."
-        catchingUp:
-          $ref: "#/components/schemas/HandoverCatchingUp"
-          description: "Candidate that is fetching missing WAL before promotion, if any."
-    HandoverCatchingUp:
-      type: "object"
-      properties:
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID of the candidate."
-        source:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Standby that supplies the WAL. Absent once the candidate must detach."
-        end:
-          type: "string"
-          example: "16/B374D848"
-          description: "LSN that covers every acknowledged write."
     HashKey:
       type: "object"
       properties:
@@ -7017,7 +7091,7 @@ components:
           $ref: "#/components/schemas/HttpCheck"
           description: "Options for `HTTP` and `HTTPS` checks."
         tcp:
-          $ref: "#/components/schemas/TalkCheck"
+          $ref: "#/components/schemas/TcpCheck"
           description: "Options for `TCP` and `TLS` checks."
         certificate:
           $ref: "#/components/schemas/CertificateCheck"
@@ -7082,10 +7156,10 @@ components:
         outcome:
           type: "string"
           enum:
-          - "BEGUN"
+          - "STARTED"
           - "COMPLETED"
           - "CANCELLED"
-          - "GIVEN_UP"
+          - "ABORTED"
           description: "Failover status reported to the hook."
         kind:
           type: "string"
@@ -7124,7 +7198,7 @@ components:
         reason:
           type: "string"
           description: "Cause of the failover."
-        refused:
+        rejectionReason:
           type: "string"
           description: "Reason that the hook rejected the switchover, if it did."
     HostDeclaration:
@@ -7240,46 +7314,6 @@ components:
           additionalProperties:
             type: "string"
           description: "Required values in the body, by JSONPath. Defaults to none."
-    Impact:
-      type: "object"
-      properties:
-        nodes:
-          type: "integer"
-          format: "int32"
-          description: "Number of nodes expected to serve in the region."
-        requestsPerSecond:
-          type: "number"
-          format: "double"
-          description: "Requests per second that would move to other regions."
-        share:
-          type: "integer"
-          format: "int32"
-          description: "The region's percentage of total traffic, if known."
-        utilisation:
-          type: "integer"
-          format: "int32"
-          description: "Highest cluster utilization without the region, in percent. Requires `limits.nodeRate`."
-        overloaded:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters that would exceed their capacity."
-        withoutRedundancy:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters that would have at most one serving node."
-        primaries:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Clusters whose primary is in the region."
     Instance:
       type: "object"
       properties:
@@ -7349,7 +7383,7 @@ components:
           - "NODE_DECLARED"
           - "NODE_DELETED"
           - "NODE_ADMIN_STATE_CHANGED"
-          - "NODE_SYNCHRONISED"
+          - "NODE_SYNCHRONIZED"
           - "NODE_BECAME_HEALTHY"
           - "NODE_BECAME_DEGRADED"
           - "NODE_BECAME_UNHEALTHY"
@@ -7361,14 +7395,14 @@ components:
           - "OPERATION_STEP_STARTED"
           - "OPERATION_STEP_COMPLETED"
           - "OPERATION_STEP_FAILED"
-          - "OPERATION_WAITS_FOR_OPERATOR"
+          - "OPERATION_WAITING_FOR_OPERATOR"
           - "OPERATION_CANCEL_REQUESTED"
           - "OPERATION_SUCCEEDED"
           - "OPERATION_FAILED"
           - "OPERATION_CANCELLED"
-          - "PRIMARY_APPOINTED"
+          - "CLUSTER_BOOTSTRAPPED"
           - "PRIMARY_SUSPECTED"
-          - "PRIMARY_TRUSTED"
+          - "PRIMARY_SUSPICION_CLEARED"
           - "PRIMARY_STOPPED"
           - "PRIMARY_RESTARTED"
           - "FAILOVER_STARTED"
@@ -7378,9 +7412,9 @@ components:
           - "FAILOVER_RECOVERING"
           - "FAILOVER_COMPLETED"
           - "FAILOVER_CANCELLED"
-          - "FAILOVER_GIVEN_UP"
+          - "FAILOVER_ABORTED"
           - "FAILOVER_BLOCKED"
-          - "FAILOVER_REFUSED"
+          - "FAILOVER_REJECTED"
           - "FAILOVERS_ACKNOWLEDGED"
           - "FAILOVER_PAUSED"
           - "FAILOVER_RESUMED"
@@ -7392,19 +7426,19 @@ components:
           - "ENDPOINTS_WITHDRAWN"
           - "PUBLICATION_FAILED"
           - "PUBLICATION_RECOVERED"
-          - "NODE_CLONE_ORDERED"
-          - "NODE_RESTART_ORDERED"
+          - "NODE_CLONE_REQUESTED"
+          - "NODE_RESTART_REQUESTED"
           - "NODE_RESTARTED"
-          - "NODE_RESTART_GIVEN_UP"
+          - "NODE_RESTART_ABORTED"
           - "PARAMETERS_ROLLOUT_STARTED"
           - "PARAMETERS_ROLLED_OUT"
-          - "PARAMETERS_REFUSED"
-          - "FILES_RELOADED"
+          - "PARAMETERS_REJECTED"
+          - "CONFIGURATION_RELOADED"
           - "DRIFT_DETECTED"
           - "DURABILITY_RESTORED"
           - "DURABILITY_DEGRADED"
           - "READINESS_CHANGED"
-          - "LOSS_DETERMINED"
+          - "DATA_LOSS_MEASURED"
           - "FORMER_PRIMARY_REJOINED"
           - "CONSISTENCY_CHECKED"
           - "CONSISTENCY_CHECK_FAILED"
@@ -7421,7 +7455,7 @@ components:
           - "ROUTING_CONTROL_CHANGED"
           - "SAFETY_RULE_DECLARED"
           - "SAFETY_RULE_DELETED"
-          - "STANDBY_CATCHES_UP"
+          - "STANDBY_CATCHING_UP"
           - "HOST_DECLARED"
           - "HOST_DELETED"
           - "APPLICATION_DECLARED"
@@ -7433,7 +7467,7 @@ components:
           - "DEPLOYMENT_ABORTED"
           - "INSTANCES_CHANGED"
           - "REGION_FAILED"
-          - "REGION_KEPT"
+          - "REGION_FAILOVER_SKIPPED"
           - "EVACUATION_STARTED"
           - "EVACUATION_CHANGED"
           - "EVACUATION_ENDED"
@@ -7486,7 +7520,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Maximum request body, in bytes. Larger requests receive 413. Defaults to the gateway's setting."
-        nodeSilence:
+        streamIdleTimeout:
           type: "string"
           example: "500ms"
           description: "Idle timeout while reading a response body. Defaults to no cluster-specific limit."
@@ -7494,6 +7528,79 @@ components:
           type: "integer"
           format: "int32"
           description: "Capacity of one node in requests per second. Used for evacuations and scaling; not enforced. Unset by default."
+    MaintenanceTasks:
+      type: "object"
+      properties:
+        clones:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/MaintenanceTasksClone"
+          description: "Pending reinitializations, by node ID."
+        restarts:
+          type: "object"
+          additionalProperties:
+            $ref: "#/components/schemas/MaintenanceTasksRestart"
+          description: "Latest restart of each node, by node ID."
+        rollout:
+          $ref: "#/components/schemas/MaintenanceTasksRollout"
+          description: "Progress of applying the declared parameters, if any."
+    MaintenanceTasksClone:
+      type: "object"
+      properties:
+        since:
+          $ref: "#/components/schemas/FencingToken"
+          description: "Fencing token of the request. Earlier clones do not satisfy it."
+        by:
+          type: "string"
+          description: "User who requested the clone."
+        reason:
+          type: "string"
+          description: "Reason given."
+    MaintenanceTasksRestart:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          description: "Restart ID. A server restarts at most once per ID."
+        by:
+          type: "string"
+          description: "User or service that requested the restart."
+        until:
+          type: "string"
+          format: "date-time"
+          description: "Deadline after which the restart is aborted."
+        state:
+          type: "string"
+          enum:
+          - "REQUESTED"
+          - "DONE"
+          - "ABORTED"
+          description: "`REQUESTED` while the restart is pending, then `DONE` or `ABORTED`."
+        detail:
+          type: "string"
+          description: "Reason that the restart was aborted. Otherwise empty."
+    MaintenanceTasksRollout:
+      type: "object"
+      properties:
+        digest:
+          type: "string"
+          description: "Digest of the declared parameters."
+        names:
+          type: "array"
+          items:
+            type: "string"
+          uniqueItems: true
+          description: "Parameters being set or removed."
+        stage:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "DONE"
+          - "STOPPED"
+          description: "Progress. `STOPPED` means that a server rejected the parameters."
+        detail:
+          type: "string"
+          description: "Reason that the rollout stopped. Otherwise empty."
     MasterSwitchRequest:
       type: "object"
       properties:
@@ -7541,9 +7648,9 @@ components:
           - "STANDBY"
           description: "Replication role. Absent if the agent was unreachable."
         position:
-          $ref: "#/components/schemas/Position"
+          $ref: "#/components/schemas/WalPosition"
           description: "Timeline and flush LSN, if known."
-        follows:
+        following:
           type: "boolean"
           description: "Whether the node streams from the new primary."
     MirrorSettings:
@@ -7581,11 +7688,11 @@ components:
         commandFailure:
           type: "string"
           description: "Error of a command that has failed repeatedly. Absent if there is none."
-        obstacle:
+        blockedReason:
           type: "string"
           description: "Fault that would make the node fail its part in a failover. Absent if there is none."
         confirmed:
-          $ref: "#/components/schemas/Position"
+          $ref: "#/components/schemas/WalPosition"
           description: "Highest WAL position that the agent has seen the synchronous quorum confirm to this node as the primary."
     NodeDeclaration:
       type: "object"
@@ -7776,21 +7883,21 @@ components:
         digest:
           type: "string"
           description: "Digest of the configured parameters. Empty during a change."
-        refused:
-          $ref: "#/components/schemas/NodeParametersRefused"
+        rejected:
+          $ref: "#/components/schemas/NodeParametersRejectedParameters"
           description: "Latest rejected parameter set, if any."
         pendingRestart:
           type: "array"
           items:
             type: "string"
           description: "Parameters that take effect only after a restart."
-        ceilings:
+        hotStandbyLimits:
           type: "object"
           additionalProperties:
             type: "integer"
             format: "int64"
           description: "Current values of the parameters that must not be lower on a standby than on the primary, such as `max_connections`."
-    NodeParametersRefused:
+    NodeParametersRejectedParameters:
       type: "object"
       properties:
         digest:
@@ -7822,11 +7929,11 @@ components:
         takesTraffic:
           type: "boolean"
           description: "Whether the routing table allows new requests to the node."
-        left:
+        inFlight:
           type: "integer"
           format: "int32"
           description: "Number of in-flight requests and open connections."
-        answers:
+        responses:
           type: "integer"
           format: "int64"
           description: "Cumulative number of completed attempts, including those without a response."
@@ -7834,7 +7941,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Cumulative number of attempts with a 5xx status or no response."
-        waited:
+        totalLatency:
           type: "string"
           example: "500ms"
           description: "Cumulative response time of all attempts."
@@ -7896,9 +8003,9 @@ components:
         phase:
           type: "string"
           enum:
-          - "SYNCHRONISING"
+          - "SYNCHRONIZING"
           - "SERVING"
-          description: "`SYNCHRONISING` while the node joins, then `SERVING`."
+          description: "`SYNCHRONIZING` while the node joins, then `SERVING`."
         health:
           type: "string"
           enum:
@@ -7960,21 +8067,6 @@ components:
           type: "string"
           format: "date-time"
           description: "Time of the last heartbeat."
-    OpenLoss:
-      type: "object"
-      properties:
-        former:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Former primary."
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Epoch in which the new primary was designated."
-        proven:
-          type: "boolean"
-          description: "Whether the new primary is proven to hold every acknowledged write."
     OperationPlanView:
       type: "object"
       properties:
@@ -8119,40 +8211,6 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
-    OrderAnswer:
-      type: "object"
-      properties:
-        number:
-          $ref: "#/components/schemas/OrderNumber"
-          description: "Fencing token of the command."
-        outcome:
-          type: "string"
-          enum:
-          - "IN_PROGRESS"
-          - "DONE"
-          - "FAILED"
-          - "SUPERSEDED"
-          description: "Command status."
-        detail:
-          type: "string"
-          description: "Human-readable result or error."
-        keptDirectory:
-          type: "string"
-          description: "Location of the data directory that a rewind or clone replaced."
-        report:
-          $ref: "#/components/schemas/AgentReport"
-          description: "Node state after the command. Absent when nested in a report."
-    OrderNumber:
-      type: "object"
-      properties:
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Fencing epoch."
-        step:
-          type: "integer"
-          format: "int64"
-          description: "Counter that increases with each change of the primary state, across epochs."
     PageApplicationView:
       type: "object"
       properties:
@@ -8310,14 +8368,14 @@ components:
             type: "string"
           description: "Declared PostgreSQL parameters, by name."
         rollout:
-          $ref: "#/components/schemas/ServicingRollout"
+          $ref: "#/components/schemas/MaintenanceTasksRollout"
           description: "Progress of applying the parameters, if any were declared."
         nodes:
           type: "array"
           items:
-            $ref: "#/components/schemas/ParametersViewOfNode"
+            $ref: "#/components/schemas/ParametersViewNodeParameterStatus"
           description: "Parameter state of each node."
-    ParametersViewOfNode:
+    ParametersViewNodeParameterStatus:
       type: "object"
       properties:
         node:
@@ -8331,7 +8389,7 @@ components:
         parameters:
           $ref: "#/components/schemas/NodeParameters"
           description: "State reported by the agent. Absent if it is unreachable."
-        silent:
+        error:
           type: "string"
           description: "Error from contacting the node's agent. Absent if it responded."
     PauseRequest:
@@ -8351,6 +8409,55 @@ components:
         paused:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Global pause, if any. Clusters can also be paused individually."
+    PendingDataLossCheck:
+      type: "object"
+      properties:
+        formerPrimary:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Former primary."
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Epoch in which the new primary was designated."
+        provenLossless:
+          type: "boolean"
+          description: "Whether the new primary is proven to hold every acknowledged write."
+    PendingSpareWorkTakeover:
+      type: "object"
+      properties:
+        epoch:
+          type: "integer"
+          format: "int64"
+          description: "Epoch in which the activation started."
+        spare:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node ID of the spare."
+        replacedNode:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Node that the spare replaces, if any."
+        cause:
+          type: "string"
+          description: "Human-readable cause."
+        step:
+          type: "string"
+          enum:
+          - "FENCING"
+          - "PROMOTING"
+          - "VERIFYING"
+          description: "Current step."
+        since:
+          type: "string"
+          format: "date-time"
+          description: "Start time of the step."
+        blocked:
+          type: "string"
+          description: "Reason that the step is overdue, if it is."
     PodSet:
       type: "object"
       properties:
@@ -8372,7 +8479,7 @@ components:
           type: "integer"
           format: "int32"
           description: "Desired number of pods."
-        leaving:
+        draining:
           type: "array"
           items:
             type: "string"
@@ -8385,17 +8492,6 @@ components:
           format: "int64"
           example: 42
           description: "Revision of the last change to this resource."
-    Position:
-      type: "object"
-      properties:
-        timeline:
-          type: "integer"
-          format: "int32"
-          description: "PostgreSQL timeline ID."
-        flushed:
-          type: "string"
-          example: "16/B374D848"
-          description: "Last LSN flushed to disk."
     PostgresCheck:
       type: "object"
       properties:
@@ -8505,7 +8601,7 @@ components:
           type: "string"
           format: "date-time"
           description: "Start time of the phase."
-        promise:
+        phaseDescription:
           type: "string"
           description: "Guarantee that holds in the current phase."
         epoch:
@@ -8517,8 +8613,8 @@ components:
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Node ID of the primary."
-        claimed:
-          $ref: "#/components/schemas/Synchronous"
+        guaranteed:
+          $ref: "#/components/schemas/SyncQuorum"
           description: "Synchronous quorum guaranteed to hold every acknowledged write. Absent for webhook clusters."
         blocked:
           $ref: "#/components/schemas/PrimaryStatusBlocked"
@@ -8529,7 +8625,7 @@ components:
         scheduled:
           $ref: "#/components/schemas/ScheduledSwitchover"
           description: "Scheduled switchover, if any."
-        openLosses:
+        pendingDataLossChecks:
           type: "array"
           items:
             type: "string"
@@ -8549,27 +8645,27 @@ components:
           enum:
           - "PAUSED"
           - "VERDICT_UNKNOWN"
-          - "PRIMARY_SERVES"
-          - "PRIMARY_NOT_WELL"
+          - "PRIMARY_STILL_SERVING"
+          - "PRIMARY_UNHEALTHY"
           - "TOO_FEW_STANDBYS"
           - "NO_CANDIDATE"
           - "CANDIDATE_BEHIND"
           - "FORKED_TIMELINE"
           - "FLAPPING"
-          - "GIVEN_UP_RECENTLY"
-          - "LEASE_RUNS"
+          - "RECENTLY_ABORTED"
+          - "LEASE_NOT_EXPIRED"
           - "NOT_FENCED"
           - "LAG_ABOVE_MAXIMUM"
           - "VERIFICATION_FAILED"
-          - "OPERATION_RUNS"
+          - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
           - "STALE_RECORD"
-          - "TOO_LATE"
+          - "SCHEDULE_MISSED"
           - "REASON_MISSING"
           - "POINT_OF_NO_RETURN"
-          - "NOTHING_RUNS"
+          - "NO_FAILOVER_IN_PROGRESS"
           - "NODE_IS_PRIMARY"
-          - "NODE_SILENT"
+          - "AGENT_UNREACHABLE"
           description: "Machine-readable reason."
         reason:
           type: "string"
@@ -8613,11 +8709,11 @@ components:
         confirmed:
           type: "boolean"
           description: "Whether the node has been observed as primary since its designation."
-        claimed:
-          $ref: "#/components/schemas/Synchronous"
+        guaranteed:
+          $ref: "#/components/schemas/SyncQuorum"
           description: "Synchronous quorum guaranteed to hold every acknowledged write."
-        wanted:
-          $ref: "#/components/schemas/Synchronous"
+        desired:
+          $ref: "#/components/schemas/SyncQuorum"
           description: "Synchronous quorum that PostgreSQL is configured to wait for."
         durability:
           type: "string"
@@ -8635,18 +8731,18 @@ components:
           type: "string"
           example: "500ms"
           description: "Time that the primary may run without contact with a controller. Absent if it needs no lease."
-        openLosses:
+        pendingDataLossChecks:
           type: "array"
           items:
-            $ref: "#/components/schemas/OpenLoss"
+            $ref: "#/components/schemas/PendingDataLossCheck"
           description: "Former primaries that must rejoin before data loss can be measured."
-        handover:
-          $ref: "#/components/schemas/Handover"
+        activeFailover:
+          $ref: "#/components/schemas/ActiveFailover"
           description: "Failover or switchover in progress, if any."
         blocked:
-          $ref: "#/components/schemas/Refusal"
+          $ref: "#/components/schemas/Rejection"
           description: "Reason that failover is blocked, if it is."
-        doubtful:
+        pendingReinit:
           type: "array"
           items:
             type: "string"
@@ -8654,13 +8750,13 @@ components:
             pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           uniqueItems: true
           description: "Nodes that must be reinitialized before they count as standbys."
-        servicing:
-          $ref: "#/components/schemas/Servicing"
+        maintenanceTasks:
+          $ref: "#/components/schemas/MaintenanceTasks"
           description: "Clones, restarts and parameter changes."
         paused:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Pause of automatic failover for this cluster. Absent unless paused."
-        pausedEverywhere:
+        globalPause:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Pause of automatic failover for all clusters. Absent unless paused."
         scheduled:
@@ -8690,7 +8786,7 @@ components:
           - "SUCCESS"
           - "DEGRADED"
           - "REFUSED"
-          - "UNEXPECTED_ANSWER"
+          - "UNEXPECTED_RESPONSE"
           - "OVERDUE"
           - "TIMEOUT"
           - "UNREACHABLE"
@@ -8757,24 +8853,24 @@ components:
           - "operation-not-waiting"
           - "host-in-use"
           - "region-off"
-          - "no-room"
+          - "insufficient-capacity"
           - "deployment-in-progress"
-          - "deployment-not-in-state"
+          - "invalid-deployment-state"
           - "evacuation-in-progress"
-          - "evacuation-not-in-state"
+          - "invalid-evacuation-state"
           - "last-region"
-          - "safety-rule-broken"
-          - "safety-rule-needs-it"
+          - "safety-rule-violated"
+          - "referenced-by-safety-rule"
           - "last-healthy-node"
           - "cluster-not-ready"
-          - "failover-refused"
-          - "stale-order"
+          - "failover-rejected"
+          - "stale-command"
           - "node-is-primary"
           - "wrong-kind-of-cluster"
           - "wrong-node"
           - "wrong-host"
-          - "order-in-progress"
-          - "ordered-otherwise"
+          - "command-in-progress"
+          - "instance-spec-conflict"
           - "stale-version"
           - "already-exists"
           - "document-too-large"
@@ -8786,7 +8882,7 @@ components:
           - "bad-gateway"
           - "store-unavailable"
           - "service-unavailable"
-          - "order-not-persisted"
+          - "command-not-persisted"
           - "no-node-available"
           - "cluster-overloaded"
           - "gateway-timeout"
@@ -8796,33 +8892,33 @@ components:
           items:
             $ref: "#/components/schemas/FieldError"
           description: "Invalid fields. Empty if the error concerns no particular field."
-        refusal:
+        rejection:
           type: "string"
           enum:
           - "PAUSED"
           - "VERDICT_UNKNOWN"
-          - "PRIMARY_SERVES"
-          - "PRIMARY_NOT_WELL"
+          - "PRIMARY_STILL_SERVING"
+          - "PRIMARY_UNHEALTHY"
           - "TOO_FEW_STANDBYS"
           - "NO_CANDIDATE"
           - "CANDIDATE_BEHIND"
           - "FORKED_TIMELINE"
           - "FLAPPING"
-          - "GIVEN_UP_RECENTLY"
-          - "LEASE_RUNS"
+          - "RECENTLY_ABORTED"
+          - "LEASE_NOT_EXPIRED"
           - "NOT_FENCED"
           - "LAG_ABOVE_MAXIMUM"
           - "VERIFICATION_FAILED"
-          - "OPERATION_RUNS"
+          - "OPERATION_IN_PROGRESS"
           - "STALE_EPOCH"
           - "STALE_RECORD"
-          - "TOO_LATE"
+          - "SCHEDULE_MISSED"
           - "REASON_MISSING"
           - "POINT_OF_NO_RETURN"
-          - "NOTHING_RUNS"
+          - "NO_FAILOVER_IN_PROGRESS"
           - "NODE_IS_PRIMARY"
-          - "NODE_SILENT"
-          description: "Rejection code. Present when `code` is `failover-refused`."
+          - "AGENT_UNREACHABLE"
+          description: "Rejection code. Present when `code` is `failover-rejected`."
         traceId:
           type: "string"
           description: "Trace ID that identifies the request in logs."
@@ -8898,26 +8994,26 @@ components:
             type: "string"
             example: "10.0.0.7:8080"
           description: "Addresses to publish for read-only clients."
-        places:
+        providers:
           type: "array"
           items:
-            $ref: "#/components/schemas/PublicationViewPlace"
-          description: "State of each DNS or Kubernetes target."
-    PublicationViewPlace:
+            $ref: "#/components/schemas/PublicationViewProvider"
+          description: "State of each DNS or Kubernetes provider."
+    PublicationViewProvider:
       type: "object"
       properties:
         name:
           type: "string"
-          description: "Name of the target."
+          description: "Name of the provider."
         state:
           type: "string"
           enum:
-          - "IN_FORCE"
-          - "KEPT"
+          - "IN_EFFECT"
+          - "RETAINED"
           - "BEHIND"
           - "NEWER_THAN_STORE"
           - "UNREACHABLE"
-          description: "`IN_FORCE` is up to date, `BEHIND` awaits an update, and `KEPT` is left unchanged while the primary is uncertain."
+          description: "`IN_EFFECT` is up to date, `BEHIND` awaits an update, and `RETAINED` is unchanged while the primary is uncertain."
         epoch:
           type: "integer"
           format: "int64"
@@ -8930,7 +9026,7 @@ components:
               type: "string"
             uniqueItems: true
           description: "Published addresses, by name."
-        wanted:
+        desired:
           type: "object"
           additionalProperties:
             type: "array"
@@ -8938,9 +9034,9 @@ components:
               type: "string"
             uniqueItems: true
           description: "Desired addresses, by name. Absent while the primary is uncertain."
-        trouble:
+        error:
           type: "string"
-          description: "Error from contacting the target."
+          description: "Error from contacting the provider."
     RateLimit:
       type: "object"
       properties:
@@ -8985,39 +9081,6 @@ components:
           - "MASTER"
           - "REPLICA"
           description: "Required replication role. Defaults to any."
-    Refusal:
-      type: "object"
-      properties:
-        code:
-          type: "string"
-          enum:
-          - "PAUSED"
-          - "VERDICT_UNKNOWN"
-          - "PRIMARY_SERVES"
-          - "PRIMARY_NOT_WELL"
-          - "TOO_FEW_STANDBYS"
-          - "NO_CANDIDATE"
-          - "CANDIDATE_BEHIND"
-          - "FORKED_TIMELINE"
-          - "FLAPPING"
-          - "GIVEN_UP_RECENTLY"
-          - "LEASE_RUNS"
-          - "NOT_FENCED"
-          - "LAG_ABOVE_MAXIMUM"
-          - "VERIFICATION_FAILED"
-          - "OPERATION_RUNS"
-          - "STALE_EPOCH"
-          - "STALE_RECORD"
-          - "TOO_LATE"
-          - "REASON_MISSING"
-          - "POINT_OF_NO_RETURN"
-          - "NOTHING_RUNS"
-          - "NODE_IS_PRIMARY"
-          - "NODE_SILENT"
-          description: "Machine-readable reason."
-        reason:
-          type: "string"
-          description: "Human-readable reason."
     RegionDeclaration:
       type: "object"
       properties:
@@ -9075,7 +9138,7 @@ components:
           type: "string"
           description: "Reason that the region is considered failed. Absent while healthy."
         impact:
-          $ref: "#/components/schemas/Impact"
+          $ref: "#/components/schemas/EvacuationImpact"
           description: "Estimated impact of losing the region now."
         evacuation:
           type: "string"
@@ -9090,10 +9153,10 @@ components:
           items:
             $ref: "#/components/schemas/RegionMatrixViewLink"
           description: "Connectivity between regions, measured by regional gateways."
-        sights:
+        reachability:
           type: "array"
           items:
-            $ref: "#/components/schemas/RegionMatrixViewSight"
+            $ref: "#/components/schemas/RegionMatrixViewReachability"
           description: "Reachability of each region from each observer."
         replication:
           type: "array"
@@ -9121,7 +9184,7 @@ components:
           type: "number"
           format: "double"
           description: "Highest percentage of failed connection attempts among those gateways."
-    RegionMatrixViewSight:
+    RegionMatrixViewReachability:
       type: "object"
       properties:
         observer:
@@ -9158,8 +9221,8 @@ components:
           - "PRIORITY"
           - "LATENCY"
           - "GEOGRAPHIC"
-          - "OWN"
-          description: "Selects the preferred region by node weights (`WEIGHTED`), declared sequence (`PRIORITY`), connect time (`LATENCY`), client subnet (`GEOGRAPHIC`) or gateway location (`OWN`). Defaults to `WEIGHTED`."
+          - "LOCAL"
+          description: "Selects the preferred region by node weights (`WEIGHTED`), declared sequence (`PRIORITY`), connect time (`LATENCY`), client subnet (`GEOGRAPHIC`) or gateway location (`LOCAL`). Defaults to `WEIGHTED`."
         order:
           type: "array"
           items:
@@ -9168,7 +9231,7 @@ components:
             pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           maxItems: 100
           minItems: 0
-          description: "Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `OWN`. Unlisted regions come last."
+          description: "Regions by preference for `PRIORITY`, and fallbacks for `GEOGRAPHIC` and `LOCAL`. Unlisted regions come last."
         clients:
           type: "object"
           additionalProperties:
@@ -9239,7 +9302,7 @@ components:
           type: "string"
           example: "500ms"
           description: "Overrides `check.degradedAfter` in this region."
-    ReinitialiseRequest:
+    ReinitializeRequest:
       type: "object"
       properties:
         reason:
@@ -9249,6 +9312,39 @@ components:
           type: "integer"
           format: "int64"
           description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
+    Rejection:
+      type: "object"
+      properties:
+        code:
+          type: "string"
+          enum:
+          - "PAUSED"
+          - "VERDICT_UNKNOWN"
+          - "PRIMARY_STILL_SERVING"
+          - "PRIMARY_UNHEALTHY"
+          - "TOO_FEW_STANDBYS"
+          - "NO_CANDIDATE"
+          - "CANDIDATE_BEHIND"
+          - "FORKED_TIMELINE"
+          - "FLAPPING"
+          - "RECENTLY_ABORTED"
+          - "LEASE_NOT_EXPIRED"
+          - "NOT_FENCED"
+          - "LAG_ABOVE_MAXIMUM"
+          - "VERIFICATION_FAILED"
+          - "OPERATION_IN_PROGRESS"
+          - "STALE_EPOCH"
+          - "STALE_RECORD"
+          - "SCHEDULE_MISSED"
+          - "REASON_MISSING"
+          - "POINT_OF_NO_RETURN"
+          - "NO_FAILOVER_IN_PROGRESS"
+          - "NODE_IS_PRIMARY"
+          - "AGENT_UNREACHABLE"
+          description: "Machine-readable reason."
+        reason:
+          type: "string"
+          description: "Human-readable reason."
     Release:
       type: "object"
       properties:
@@ -9282,7 +9378,7 @@ components:
           description: "Helm chart with one Deployment to run in Kubernetes."
       required:
       - "version"
-    ReloadAnswer:
+    ReloadResponse:
       type: "object"
       properties:
         pendingRestart:
@@ -9309,9 +9405,9 @@ components:
         nodes:
           type: "array"
           items:
-            $ref: "#/components/schemas/ReloadViewOfNode"
+            $ref: "#/components/schemas/ReloadViewNodeReloadResult"
           description: "Result for each node."
-    ReloadViewOfNode:
+    ReloadViewNodeReloadResult:
       type: "object"
       properties:
         node:
@@ -9320,9 +9416,9 @@ components:
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Node ID."
         result:
-          $ref: "#/components/schemas/ReloadAnswer"
+          $ref: "#/components/schemas/ReloadResponse"
           description: "Reload result. Absent in a dry run or if the agent is unreachable."
-        silent:
+        error:
           type: "string"
           description: "Error from contacting the node's agent. Absent if it responded."
     ReplicationView:
@@ -9365,7 +9461,7 @@ components:
           type: "integer"
           format: "int64"
           description: "WAL not yet flushed by the standby, in bytes. Absent if unknown."
-        receives:
+        streaming:
           type: "boolean"
           description: "Whether the standby is streaming WAL."
     Resources:
@@ -9470,12 +9566,12 @@ components:
           enum:
           - "WAITING"
           - "DEPLOYING"
-          - "KEEPING"
+          - "AWAITING_SCALE_DOWN"
           - "DONE"
-          - "RETURNING"
-          - "RETURNED"
-          description: "Phase in this region. `KEEPING` retains the old instances for a fast rollback; `RETURNING` and `RETURNED` are a rollback in progress and completed."
-        before:
+          - "ROLLING_BACK"
+          - "ROLLED_BACK"
+          description: "Phase in this region. `AWAITING_SCALE_DOWN` retains the old instances for a fast rollback."
+        previousRelease:
           type: "integer"
           format: "int64"
           description: "Number of the region's previous deployment, if any."
@@ -9491,7 +9587,7 @@ components:
           type: "string"
           format: "date-time"
           description: "Start time of the phase or step."
-        holding:
+        holdingSince:
           type: "string"
           format: "date-time"
           description: "Time since which the step's instances have been ready."
@@ -9639,7 +9735,7 @@ components:
         controls:
           type: "array"
           items:
-            $ref: "#/components/schemas/RoutingControlsRequestTurn"
+            $ref: "#/components/schemas/RoutingControlsRequestControlUpdate"
           maxItems: 100
           minItems: 0
           description: "Changes to apply atomically."
@@ -9648,7 +9744,7 @@ components:
           description: "Reason, recorded in the journal. Required with `force` or `override`."
       required:
       - "controls"
-    RoutingControlsRequestTurn:
+    RoutingControlsRequestControlUpdate:
       type: "object"
       properties:
         id:
@@ -9815,79 +9911,6 @@ components:
           type: "string"
           example: "500ms"
           description: "Time then allowed for replication to resume. Defaults to `holdfast.operations.healthy-timeout` (`2m`)."
-    Servicing:
-      type: "object"
-      properties:
-        clones:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/ServicingClone"
-          description: "Pending reinitializations, by node ID."
-        restarts:
-          type: "object"
-          additionalProperties:
-            $ref: "#/components/schemas/ServicingRestart"
-          description: "Latest restart of each node, by node ID."
-        rollout:
-          $ref: "#/components/schemas/ServicingRollout"
-          description: "Progress of applying the declared parameters, if any."
-    ServicingClone:
-      type: "object"
-      properties:
-        since:
-          $ref: "#/components/schemas/OrderNumber"
-          description: "Fencing token of the request. Earlier clones do not satisfy it."
-        by:
-          type: "string"
-          description: "User who requested the clone."
-        reason:
-          type: "string"
-          description: "Reason given."
-    ServicingRestart:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          description: "Restart ID. A server restarts at most once per ID."
-        by:
-          type: "string"
-          description: "User or service that requested the restart."
-        until:
-          type: "string"
-          format: "date-time"
-          description: "Deadline after which the restart is aborted."
-        state:
-          type: "string"
-          enum:
-          - "ORDERED"
-          - "DONE"
-          - "GIVEN_UP"
-          description: "`ORDERED` is pending, `DONE` is completed, and `GIVEN_UP` is aborted."
-        detail:
-          type: "string"
-          description: "Reason that the restart was aborted. Otherwise empty."
-    ServicingRollout:
-      type: "object"
-      properties:
-        digest:
-          type: "string"
-          description: "Digest of the declared parameters."
-        names:
-          type: "array"
-          items:
-            type: "string"
-          uniqueItems: true
-          description: "Parameters being set or removed."
-        stage:
-          type: "string"
-          enum:
-          - "RUNNING"
-          - "DONE"
-          - "STOPPED"
-          description: "Progress. `STOPPED` means that a server rejected the parameters."
-        detail:
-          type: "string"
-          description: "Reason that the rollout stopped. Otherwise empty."
     SpareSettings:
       type: "object"
       properties:
@@ -9895,44 +9918,10 @@ components:
           type: "integer"
           format: "int32"
           description: "Number of nodes that must receive traffic. Defaults to the number of nodes that are not spares."
-        stabilisation:
+        stabilization:
           type: "string"
           example: "500ms"
           description: "Time that a recovered node must stay healthy before its spare is released. Defaults to `1m`."
-    SpareWorkTakeover:
-      type: "object"
-      properties:
-        epoch:
-          type: "integer"
-          format: "int64"
-          description: "Epoch in which the activation started."
-        spare:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node ID of the spare."
-        lost:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Node that the spare replaces, if any."
-        cause:
-          type: "string"
-          description: "Human-readable cause."
-        step:
-          type: "string"
-          enum:
-          - "FENCING"
-          - "PROMOTING"
-          - "VERIFYING"
-          description: "Current step."
-        since:
-          type: "string"
-          format: "date-time"
-          description: "Start time of the step."
-        blocked:
-          type: "string"
-          description: "Reason that the step is overdue, if it is."
     SparesStatus:
       type: "object"
       properties:
@@ -9940,7 +9929,7 @@ components:
           type: "integer"
           format: "int64"
           description: "Counter that increases with each activation or release."
-        lacking:
+        shortfall:
           type: "integer"
           format: "int32"
           description: "Number of missing nodes for which no spare is left."
@@ -9949,10 +9938,10 @@ components:
           items:
             $ref: "#/components/schemas/ClusterSparesActivation"
           description: "Spares that receive traffic."
-        called:
+        activating:
           type: "array"
           items:
-            $ref: "#/components/schemas/SpareWorkTakeover"
+            $ref: "#/components/schemas/PendingSpareWorkTakeover"
           description: "Spares whose activation through webhooks is in progress."
         paused:
           $ref: "#/components/schemas/ClusterPrimaryPause"
@@ -9977,7 +9966,7 @@ components:
           type: "integer"
           format: "int32"
           description: "Number of nodes that receive traffic, including active spares."
-        lacking:
+        shortfall:
           type: "integer"
           format: "int32"
           description: "Number of missing nodes for which no spare is left."
@@ -9986,10 +9975,10 @@ components:
           items:
             $ref: "#/components/schemas/ClusterSparesActivation"
           description: "Spares that receive traffic."
-        called:
+        activating:
           type: "array"
           items:
-            $ref: "#/components/schemas/SpareWorkTakeover"
+            $ref: "#/components/schemas/PendingSpareWorkTakeover"
           description: "Spares whose activation through webhooks is in progress."
         rejoining:
           type: "array"
@@ -10008,7 +9997,7 @@ components:
         paused:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Pause of automatic failover for this cluster. Absent unless paused."
-        pausedEverywhere:
+        globalPause:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Pause of automatic failover for all clusters. Absent unless paused."
         next:
@@ -10044,7 +10033,7 @@ components:
           type: "string"
           example: "16/B374D848"
           description: "Last LSN replayed by the standby."
-        silentMillis:
+        millisSinceLastReply:
           type: "integer"
           format: "int64"
           description: "Time since the standby's last reply, in milliseconds."
@@ -10056,10 +10045,10 @@ components:
           format: "int64"
           example: 42
           description: "Revision of this gateway's routing table."
-        storeInContact:
+        storeReachable:
           type: "boolean"
           description: "Whether the store is reachable. If not, this is the last known state."
-        pausedEverywhere:
+        globalPause:
           $ref: "#/components/schemas/ClusterPrimaryPause"
           description: "Pause of automatic failover for all clusters. Absent unless paused."
         regions:
@@ -10158,9 +10147,9 @@ components:
         phase:
           type: "string"
           enum:
-          - "SYNCHRONISING"
+          - "SYNCHRONIZING"
           - "SERVING"
-          description: "`SYNCHRONISING` while the node joins, then `SERVING`."
+          description: "`SYNCHRONIZING` while the node joins, then `SERVING`."
         health:
           type: "string"
           enum:
@@ -10235,7 +10224,7 @@ components:
           type: "string"
           example: "500ms"
           description: "Cookie lifetime, up to `400d`. By default, it expires when the browser closes."
-        keeps:
+        scope:
           type: "string"
           enum:
           - "NODE"
@@ -10337,7 +10326,22 @@ components:
           type: "integer"
           format: "int64"
           description: "Expected epoch. The request is rejected if the cluster is in another one. Defaults to the current epoch."
-    SynchronisationHook:
+    SyncQuorum:
+      type: "object"
+      properties:
+        required:
+          type: "integer"
+          format: "int32"
+          description: "Number of standbys that must flush a commit before it is acknowledged. 0 gives no guarantee."
+        standbys:
+          type: "array"
+          items:
+            type: "string"
+            example: "shop-1"
+            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          uniqueItems: true
+          description: "Standbys that count toward the quorum."
+    SynchronizationHook:
       type: "object"
       properties:
         path:
@@ -10356,22 +10360,7 @@ components:
           description: "Timeout of one request. Defaults to `2s`."
       required:
       - "path"
-    Synchronous:
-      type: "object"
-      properties:
-        required:
-          type: "integer"
-          format: "int32"
-          description: "Number of standbys that must flush a commit before it is acknowledged. 0 gives no guarantee."
-        standbys:
-          type: "array"
-          items:
-            type: "string"
-            example: "shop-1"
-            pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          uniqueItems: true
-          description: "Standbys that count toward the quorum."
-    TalkCheck:
+    TcpCheck:
       type: "object"
       properties:
         send:
@@ -10380,6 +10369,17 @@ components:
         expect:
           type: "string"
           description: "Text required in the response. Defaults to none, so connecting is sufficient."
+    WalPosition:
+      type: "object"
+      properties:
+        timeline:
+          type: "integer"
+          format: "int32"
+          description: "PostgreSQL timeline ID."
+        flushed:
+          type: "string"
+          example: "16/B374D848"
+          description: "Last LSN flushed to disk."
     WebhookSettings:
       type: "object"
       properties:
