@@ -50,7 +50,12 @@ class ArchitectureTest {
             .resideInAPackage("dev.holdfast.region.rollout")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "org.jspecify..", "dev.holdfast.model..", "dev.holdfast.region.rollout");
+            .resideInAnyPackage(
+                    "java..",
+                    "org.jspecify..",
+                    "dev.holdfast.model..",
+                    "dev.holdfast.platform.store",
+                    "dev.holdfast.region.rollout");
 
     @ArchTest
     static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("region");
