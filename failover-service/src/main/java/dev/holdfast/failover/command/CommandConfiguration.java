@@ -1,8 +1,6 @@
 package dev.holdfast.failover.command;
 
 import dev.holdfast.failover.operation.OperationTimeouts;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.write.IdempotencyHandler;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -14,10 +12,5 @@ class CommandConfiguration {
     @Bean
     OperationCommands operationCommands(OperationTimeouts operationTimeouts) {
         return new OperationCommands(operationTimeouts, UUID::randomUUID);
-    }
-
-    @Bean
-    OperationRequestExecutor operationRequestExecutor(ClusterStateStore store, IdempotencyHandler idempotency) {
-        return new OperationRequestExecutor(store, idempotency);
     }
 }

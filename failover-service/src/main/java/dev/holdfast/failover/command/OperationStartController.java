@@ -12,6 +12,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -52,11 +53,11 @@ import org.springframework.web.bind.annotation.RestController;
 class OperationStartController {
 
     private final OperationCommands commands;
-    private final OperationRequestExecutor executor;
+    private final WriteExecutor writes;
 
-    OperationStartController(OperationCommands commands, OperationRequestExecutor executor) {
+    OperationStartController(OperationCommands commands, WriteExecutor writes) {
         this.commands = commands;
-        this.executor = executor;
+        this.writes = writes;
     }
 
     @PostMapping("/nodes/{id}/drain")
@@ -199,10 +200,11 @@ class OperationStartController {
             SafetyOverride.requireAllowed(spec.parameters().reason());
         }
         String caller = Caller.current().name();
-        return executor.execute(
-                write,
-                body,
-                change -> commands.start(change, target.apply(change), spec, caller),
-                OperationPlanView::of);
+        return writes.execute(write, Optional.of(body), change -> {
+            var operation = commands.start(change, target.apply(change), spec, caller);
+            return write.dryRun()
+                    ? ResponseEntity.ok(OperationPlanView.of(operation))
+                    : OperationsController.accepted(OperationView.of(operation));
+        });
     }
 }

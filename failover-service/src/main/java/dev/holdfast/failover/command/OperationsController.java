@@ -2,6 +2,7 @@ package dev.holdfast.failover.command;
 
 import dev.holdfast.api.OperationView;
 import dev.holdfast.api.Page;
+import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.operation.Trigger;
@@ -12,6 +13,7 @@ import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -21,6 +23,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +45,12 @@ class OperationsController {
 
     private final ClusterStateStore store;
     private final OperationCommands commands;
-    private final OperationRequestExecutor executor;
+    private final WriteExecutor writes;
 
-    OperationsController(ClusterStateStore store, OperationCommands commands, OperationRequestExecutor executor) {
+    OperationsController(ClusterStateStore store, OperationCommands commands, WriteExecutor writes) {
         this.store = store;
         this.commands = commands;
-        this.executor = executor;
+        this.writes = writes;
     }
 
     @GetMapping
@@ -76,9 +79,7 @@ class OperationsController {
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<OperationView> operation(@PathVariable OperationId id) {
         dev.holdfast.model.operation.Operation operation = store.read(view -> commands.requireOperation(view, id));
-        return ResponseEntity.ok()
-                .eTag(OperationRequestExecutor.eTag(operation))
-                .body(OperationView.of(operation));
+        return ResponseEntity.ok().eTag(VersionTag.of(operation.version())).body(OperationView.of(operation));
     }
 
     @PostMapping("/{id}/cancel")
@@ -106,18 +107,22 @@ class OperationsController {
     }
 
     private ResponseEntity<?> applyTrigger(WriteRequest request, Object body, OperationId id, Trigger trigger) {
-        return executor.execute(
-                request,
-                body,
-                change -> {
-                    request.preconditions()
-                            .require(
-                                    "operation " + id,
-                                    Optional.of(commands.requireOperation(change, id)
-                                            .version()));
-                    return commands.applyTrigger(change, id, trigger);
-                },
-                OperationView::of);
+        return writes.execute(request, Optional.of(body), change -> {
+            request.preconditions()
+                    .require(
+                            "operation " + id,
+                            Optional.of(commands.requireOperation(change, id).version()));
+            OperationView view = OperationView.of(commands.applyTrigger(change, id, trigger));
+            return request.dryRun() ? ResponseEntity.ok(view) : accepted(view);
+        });
+    }
+
+    /** Returns 202 with the operation and its location. */
+    static ResponseEntity<OperationView> accepted(OperationView operation) {
+        return ResponseEntity.accepted()
+                .location(URI.create("/api/v1/operations/" + operation.id()))
+                .eTag(VersionTag.of(operation.version()))
+                .body(operation);
     }
 
     private static Revision revision(String after) {

@@ -10,7 +10,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
-import dev.holdfast.platform.write.IdempotencyHandler;
+import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -35,11 +35,11 @@ import org.springframework.web.bind.annotation.RestController;
 class GlobalPauseController {
 
     private final ClusterStateStore store;
-    private final IdempotencyHandler idempotency;
+    private final WriteExecutor writes;
 
-    GlobalPauseController(ClusterStateStore store, IdempotencyHandler idempotency) {
+    GlobalPauseController(ClusterStateStore store, WriteExecutor writes) {
         this.store = store;
-        this.idempotency = idempotency;
+        this.writes = writes;
     }
 
     @GetMapping("/pause")
@@ -84,19 +84,12 @@ class GlobalPauseController {
 
     private ResponseEntity<?> perform(
             WriteRequest write, Optional<?> body, Function<StateChange, Optional<GlobalPause>> work) {
-        Function<StateChange, Optional<GlobalPause>> checked = change -> {
+        return writes.execute(write, body, change -> {
             write.preconditions()
                     .require("the global pause", change.globalPause().map(GlobalPause::version));
-            return work.apply(change);
-        };
-        if (write.dryRun()) {
-            Optional<GlobalPause> dryRunResult = store.dryRun(checked);
-            return ResponseEntity.ok()
-                    .header(WriteRequest.DRY_RUN_HEADER, "true")
-                    .body(PauseView.of(dryRunResult));
-        }
-        return store.change(change -> idempotency.executeOnce(
-                change, IdempotencyHandler.Request.of(write, body), () -> toResponse(checked.apply(change))));
+            Optional<GlobalPause> pause = work.apply(change);
+            return write.dryRun() ? ResponseEntity.ok(PauseView.of(pause)) : toResponse(pause);
+        });
     }
 
     private static ResponseEntity<PauseView> toResponse(Optional<GlobalPause> pause) {

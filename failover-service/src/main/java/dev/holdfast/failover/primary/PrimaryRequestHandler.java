@@ -4,31 +4,29 @@ import dev.holdfast.api.PrimaryView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.web.ProblemWriter;
 import dev.holdfast.platform.web.WriteRequest;
-import dev.holdfast.platform.write.IdempotencyHandler;
+import dev.holdfast.platform.write.WriteExecutor;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
 
 /**
  * Applies an API request to a primary and builds the response, with support for idempotency keys and dry runs. A
  * rejection is treated like any other result: it is journaled, and replayed if the request is repeated.
  */
+@Component
 final class PrimaryRequestHandler {
 
-    private final ClusterStateStore store;
-    private final IdempotencyHandler idempotency;
+    private final WriteExecutor writes;
     private final ProblemWriter problems;
 
-    PrimaryRequestHandler(ClusterStateStore store, IdempotencyHandler idempotency, ProblemWriter problems) {
-        this.store = store;
-        this.idempotency = idempotency;
+    PrimaryRequestHandler(WriteExecutor writes, ProblemWriter problems) {
+        this.writes = writes;
         this.problems = problems;
     }
 
@@ -43,45 +41,24 @@ final class PrimaryRequestHandler {
             ClusterId cluster,
             Optional<?> body,
             Function<StateChange, FailoverCommands.Outcome> work) {
-        Function<StateChange, Result> checked = change -> {
+        return writes.execute(write, body, change -> {
             ClusterPrimary current = FailoverCommands.requirePrimary(change, cluster);
             write.preconditions()
                     .require(
                             "the primary of " + cluster,
                             Optional.of(PrimaryView.version(change.globalPause(), current)));
             FailoverCommands.Outcome outcome = work.apply(change);
-            return new Result(
-                    PrimaryView.of(change.globalPause(), outcome.requirePrimary(), outcome.warnings()),
-                    outcome.rejection());
-        };
-        if (write.dryRun()) {
-            return toDryRunResponse(store.dryRun(checked));
-        }
-        return store.change(change -> idempotency.executeOnce(
-                change, IdempotencyHandler.Request.of(write, body), () -> toResponse(checked.apply(change))));
-    }
-
-    private record Result(PrimaryView primary, Optional<Rejection> rejection) {}
-
-    private ResponseEntity<?> toDryRunResponse(Result result) {
-        return result.rejection()
-                .<ResponseEntity<?>>map(this::toProblemResponse)
-                .orElseGet(() -> ResponseEntity.ok()
-                        .header(WriteRequest.DRY_RUN_HEADER, "true")
-                        .body(result.primary()));
-    }
-
-    private ResponseEntity<?> toResponse(Result result) {
-        return result.rejection()
-                .<ResponseEntity<?>>map(this::toProblemResponse)
-                .orElseGet(() -> ResponseEntity.accepted()
-                        .location(URI.create(
-                                "/api/v1/clusters/" + result.primary().cluster() + "/primary"))
-                        .eTag(VersionTag.of(result.primary().version()))
-                        .body(result.primary()));
-    }
-
-    private ResponseEntity<?> toProblemResponse(Rejection rejection) {
-        return problems.toResponse(ProblemException.rejected(rejection));
+            if (outcome.rejection().isPresent()) {
+                return problems.toResponse(
+                        ProblemException.rejected(outcome.rejection().get()));
+            }
+            PrimaryView primary = PrimaryView.of(change.globalPause(), outcome.requirePrimary(), outcome.warnings());
+            return write.dryRun()
+                    ? ResponseEntity.ok(primary)
+                    : ResponseEntity.accepted()
+                            .location(URI.create("/api/v1/clusters/" + cluster + "/primary"))
+                            .eTag(VersionTag.of(primary.version()))
+                            .body(primary);
+        });
     }
 }

@@ -6,10 +6,10 @@ import dev.holdfast.failover.agent.NodeAddresses;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.time.Duration;
@@ -32,11 +32,11 @@ class ReloadController {
     /** A reload takes milliseconds, and the agent's own timeout is shorter than this. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final ClusterStateStore store;
+    private final WriteExecutor writes;
     private final ClusterAgentClient agents;
 
-    ReloadController(ClusterStateStore store, ClusterAgentClient agents) {
-        this.store = store;
+    ReloadController(WriteExecutor writes, ClusterAgentClient agents) {
+        this.writes = writes;
         this.agents = agents;
     }
 
@@ -46,7 +46,7 @@ class ReloadController {
     ResponseEntity<ReloadView> reload(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
         Function<StateChange, NodeAddresses> recordReload = change -> {
-            NodeAddresses addresses = NodeAddresses.of(
+            NodeAddresses nodes = NodeAddresses.of(
                     FailoverCommands.requirePostgresCluster(change, id).nodes());
             ClusterPrimary requirePrimary = FailoverCommands.requirePrimary(change, id);
             write.preconditions()
@@ -59,17 +59,14 @@ class ReloadController {
                     EventType.CONFIGURATION_RELOADED,
                     caller,
                     caller + " requested a configuration reload on all servers");
-            return addresses;
+            return nodes;
         };
+        NodeAddresses addresses = writes.executeWithoutReplay(write, recordReload);
         if (write.dryRun()) {
             return ResponseEntity.ok()
                     .header(WriteRequest.DRY_RUN_HEADER, "true")
-                    .body(toView(
-                            id,
-                            store.dryRun(recordReload),
-                            new ClusterAgentClient.ReloadResponses(Map.of(), Map.of())));
+                    .body(toView(id, addresses, new ClusterAgentClient.ReloadResponses(Map.of(), Map.of())));
         }
-        NodeAddresses addresses = store.change(recordReload);
         return ResponseEntity.ok(toView(id, addresses, agents.reload(id, addresses, TIMEOUT)));
     }
 

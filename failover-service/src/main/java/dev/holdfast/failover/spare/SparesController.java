@@ -17,7 +17,7 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
-import dev.holdfast.platform.write.IdempotencyHandler;
+import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -26,7 +26,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -44,11 +43,11 @@ import org.springframework.web.bind.annotation.RestController;
 class SparesController {
 
     private final ClusterStateStore store;
-    private final IdempotencyHandler idempotency;
+    private final WriteExecutor writes;
 
-    SparesController(ClusterStateStore store, IdempotencyHandler idempotency) {
+    SparesController(ClusterStateStore store, WriteExecutor writes) {
         this.store = store;
-        this.idempotency = idempotency;
+        this.writes = writes;
     }
 
     @GetMapping
@@ -93,19 +92,13 @@ class SparesController {
     }
 
     private ResponseEntity<?> perform(ClusterId id, WriteRequest write, Optional<?> body, Consumer<StateChange> work) {
-        Function<StateChange, ResponseEntity<SparesView>> checked = change -> {
+        return writes.execute(write, body, change -> {
             snapshot(change, id);
             write.preconditions().require("spare state of cluster " + id, version(change, id));
             work.accept(change);
-            return toResponse(change, id);
-        };
-        if (write.dryRun()) {
-            return ResponseEntity.ok()
-                    .header(WriteRequest.DRY_RUN_HEADER, "true")
-                    .body(store.dryRun(checked).getBody());
-        }
-        return store.change(change -> idempotency.executeOnce(
-                change, IdempotencyHandler.Request.of(write, body), () -> checked.apply(change)));
+            ResponseEntity<SparesView> response = toResponse(change, id);
+            return write.dryRun() ? ResponseEntity.ok(response.getBody()) : response;
+        });
     }
 
     private static ResponseEntity<SparesView> toResponse(StateView view, ClusterId id) {

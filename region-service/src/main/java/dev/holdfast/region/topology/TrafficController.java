@@ -13,7 +13,7 @@ import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.WriteRequest;
-import dev.holdfast.region.request.WriteExecutor;
+import dev.holdfast.platform.write.WriteExecutor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -1,5 +1,6 @@
 package dev.holdfast.platform.write;
 
+import dev.holdfast.platform.store.ClusterStateStore;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
@@ -13,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Import(StoreProblemAdvice.class)
 public class WriteAutoConfiguration {
     @Bean
-    IdempotencyHandler idempotency(Environment environment, JsonMapper mapper) {
-        return new IdempotencyHandler(environment.getRequiredProperty("spring.application.name"), mapper);
+    WriteExecutor writeExecutor(ClusterStateStore store, Environment environment, JsonMapper mapper) {
+        return new WriteExecutor(store, environment.getRequiredProperty("spring.application.name"), mapper);
     }
 }

@@ -3,14 +3,18 @@ package dev.holdfast.platform.write;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import java.net.URI;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -19,56 +23,74 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Ensures that a request with an {@code Idempotency-Key} takes effect only once. The response is stored in the same
- * transaction as the effect, so a crash cannot separate them.
+ * Executes write requests. A dry run is rolled back. A request with an {@code Idempotency-Key} takes effect only once:
+ * its response is stored in the same transaction as the effect, so a crash cannot separate them.
  */
-public final class IdempotencyHandler {
+public final class WriteExecutor {
 
     /** Set to {@code true} on a replayed response. */
     public static final String REPLAYED_HEADER = "Idempotent-Replayed";
 
+    private final ClusterStateStore store;
     private final String service;
     private final JsonMapper mapper;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    /**
-     * Creates a handler for one service.
-     *
-     * @param service the service that owns the keys
-     */
-    public IdempotencyHandler(String service, JsonMapper mapper) {
+    WriteExecutor(ClusterStateStore store, String service, JsonMapper mapper) {
+        this.store = store;
         this.service = service;
         this.mapper = mapper;
     }
 
     /**
-     * The parts of a request that identify a retry.
-     *
-     * @param key the client's key; empty if it sent none
-     * @param target the method, path and query
-     * @param body the parsed body; empty if there is none
+     * Registers a listener that is called immediately after each write, before the change reaches the state replica.
      */
-    public record Request(Optional<String> key, String target, Optional<?> body) {
-
-        public static Request of(WriteRequest write, Optional<?> body) {
-            return new Request(write.idempotencyKey(), write.target(), body);
-        }
+    public void onWrite(Runnable listener) {
+        listeners.add(listener);
     }
 
     /**
-     * Runs {@code effect} inside {@code change}, or replays the stored response if the same caller has already sent the
-     * same request with the same key. Every response of {@code effect} is stored, including rejections. Exceptions are
-     * not stored, so the request can be retried.
+     * Runs {@code effect} in one transaction and returns its response, or replays the stored response if the same
+     * caller has already sent the same request with the same key. Every response of {@code effect} is stored, including
+     * rejections. Exceptions are not stored, so the request can be retried.
      *
+     * @param body the parsed request body; empty if there is none
      * @throws ProblemException if the key was used for a different request
      */
-    public ResponseEntity<?> executeOnce(
-            StateChange change, Request request, Supplier<? extends ResponseEntity<?>> effect) {
-        if (request.key().isEmpty()) {
+    public ResponseEntity<?> execute(
+            WriteRequest request, Optional<?> body, Function<? super StateChange, ? extends ResponseEntity<?>> effect) {
+        ResponseEntity<?> response =
+                executeWithoutReplay(request, change -> executeOnce(change, request, body, () -> effect.apply(change)));
+        if (!request.dryRun()) {
+            return response;
+        }
+        return ResponseEntity.status(response.getStatusCode())
+                .headers(response.getHeaders())
+                .header(WriteRequest.DRY_RUN_HEADER, "true")
+                .body(response.getBody());
+    }
+
+    /**
+     * Runs {@code effect} in one transaction and ignores the idempotency key. For requests whose response is known only
+     * after the commit.
+     */
+    public <T> T executeWithoutReplay(WriteRequest request, Function<StateChange, T> effect) {
+        if (request.dryRun()) {
+            return store.dryRun(effect);
+        }
+        T result = store.change(effect);
+        listeners.forEach(Runnable::run);
+        return result;
+    }
+
+    private ResponseEntity<?> executeOnce(
+            StateChange change, WriteRequest request, Optional<?> body, Supplier<ResponseEntity<?>> effect) {
+        if (request.idempotencyKey().isEmpty()) {
             return effect.get();
         }
-        String key = Caller.current().name() + "/" + request.key().get();
-        String digest = TokenDirectory.sha256(request.target() + "\n"
-                + request.body().map(mapper::writeValueAsString).orElse(""));
+        String key = Caller.current().name() + "/" + request.idempotencyKey().get();
+        String digest = TokenDirectory.sha256(
+                request.target() + "\n" + body.map(mapper::writeValueAsString).orElse(""));
         Optional<IdempotencyRecord> stored = change.idempotencyRecord(service, key);
         if (stored.isPresent()) {
             return replay(stored.get(), digest);
