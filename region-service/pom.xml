@@ -115,6 +115,7 @@
             <configuration>
               <classifier>decisions</classifier>
               <includes>
+                <include>dev/holdfast/region/model/**</include>
                 <include>dev/holdfast/region/rollout/**</include>
                 <include>dev/holdfast/region/scaling/**</include>
                 <include>dev/holdfast/region/safety/**</include>

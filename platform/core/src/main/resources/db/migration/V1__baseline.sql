@@ -160,75 +160,22 @@ CREATE TABLE routing_control (
 COMMENT ON TABLE routing_control IS
     'Whether a region, or a cluster in it, receives traffic. No row means on. Written by region-service.';
 
-CREATE TABLE safety_rule (
-    id text COLLATE "C" PRIMARY KEY,
-    rule jsonb NOT NULL,
-    version bigint NOT NULL CHECK (version > 0)
-);
-COMMENT ON TABLE safety_rule IS 'Rules that restrict changes to routing controls. Written by region-service.';
-
-CREATE TABLE host (
-    id text COLLATE "C" PRIMARY KEY,
-    region_id text COLLATE "C" NOT NULL REFERENCES region,
-    host jsonb NOT NULL,
-    version bigint NOT NULL CHECK (version > 0)
-);
-COMMENT ON TABLE host IS 'Machines that run instances. Written by region-service.';
-
-CREATE TABLE application (
-    cluster_id text COLLATE "C" PRIMARY KEY REFERENCES cluster ON DELETE CASCADE,
-    application jsonb NOT NULL,
-    version bigint NOT NULL CHECK (version > 0)
-);
-COMMENT ON TABLE application IS 'The application of each cluster. Written by region-service.';
-
-CREATE TABLE deployment (
-    cluster_id text COLLATE "C" NOT NULL REFERENCES application ON DELETE CASCADE,
-    number bigint NOT NULL CHECK (number > 0),
-    deployment jsonb NOT NULL,
+CREATE TABLE resource (
+    kind text COLLATE "C" NOT NULL,
+    key text COLLATE "C" NOT NULL,
+    cluster_id text COLLATE "C" REFERENCES cluster ON DELETE CASCADE,
+    region_id text COLLATE "C" REFERENCES region ON DELETE CASCADE,
+    parent_kind text COLLATE "C",
+    parent_key text COLLATE "C",
+    document jsonb NOT NULL,
     version bigint NOT NULL CHECK (version > 0),
-    PRIMARY KEY (cluster_id, number)
+    PRIMARY KEY (kind, key),
+    FOREIGN KEY (parent_kind, parent_key) REFERENCES resource MATCH FULL ON DELETE CASCADE
 );
-COMMENT ON TABLE deployment IS 'Deployments of releases. Written by region-service.';
-
-CREATE TABLE instance (
-    node_id text COLLATE "C" PRIMARY KEY,
-    application text COLLATE "C" NOT NULL,
-    host_id text COLLATE "C" NOT NULL REFERENCES host,
-    port integer NOT NULL,
-    instance jsonb NOT NULL,
-    version bigint NOT NULL CHECK (version > 0),
-    UNIQUE (host_id, port)
-);
-COMMENT ON TABLE instance IS 'Instances on hosts, kept until the process has exited. Written by region-service.';
-
-CREATE TABLE evacuation (
-    region_id text COLLATE "C" NOT NULL REFERENCES region ON DELETE CASCADE,
-    number bigint NOT NULL CHECK (number > 0),
-    evacuation jsonb NOT NULL,
-    version bigint NOT NULL CHECK (version > 0),
-    PRIMARY KEY (region_id, number)
-);
-COMMENT ON TABLE evacuation IS 'Region evacuations. Written by region-service.';
-
-CREATE TABLE scale (
-    cluster_id text COLLATE "C" NOT NULL REFERENCES application ON DELETE CASCADE,
-    region_id text COLLATE "C" NOT NULL,
-    scale jsonb NOT NULL,
-    version bigint NOT NULL CHECK (version > 0),
-    PRIMARY KEY (cluster_id, region_id)
-);
-COMMENT ON TABLE scale IS 'Instance counts of autoscaled regions. Written by region-service.';
-
-CREATE TABLE pod_set (
-    application text COLLATE "C" NOT NULL,
-    region_id text COLLATE "C" NOT NULL,
-    release bigint NOT NULL CHECK (release > 0),
-    pod_set jsonb NOT NULL,
-    version bigint NOT NULL CHECK (version > 0),
-    PRIMARY KEY (application, region_id, release)
-);
-COMMENT ON TABLE pod_set IS 'Releases on Kubernetes, kept until their objects are deleted. Written by region-service.';
+COMMENT ON TABLE resource IS 'Documents of the types that services declare. Each kind is written by one service.';
+CREATE INDEX resource_cluster ON resource (cluster_id);
+CREATE INDEX resource_region ON resource (region_id);
+CREATE INDEX resource_parent ON resource (parent_kind, parent_key);
 
 CREATE TABLE journal (
     revision bigint PRIMARY KEY CHECK (revision > 0),

@@ -3,8 +3,6 @@ package dev.holdfast.region;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.deployment.Host;
-import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.EventType;
@@ -15,7 +13,6 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -24,6 +21,10 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +77,15 @@ public abstract class ApiTest {
         store.change(change -> {
             change.record(JournalEntry.of(EventType.CLUSTER_DELETED, "test", "test reset"));
             change.clusters().stream().map(Cluster::id).forEach(change::delete);
-            change.workloads().instances().stream().map(Instance::node).forEach(change.workloads()::deleteInstance);
-            change.workloads().hosts().stream().map(Host::id).forEach(change.workloads()::delete);
+            change.resources(RegionResources.INSTANCE).stream()
+                    .map(Instance::node)
+                    .forEach(node -> change.delete(RegionResources.INSTANCE, node));
+            change.resources(RegionResources.HOST).stream()
+                    .map(Host::id)
+                    .forEach(host -> Workloads.deleteHost(change, host));
             change.regions().stream().map(Region::id).forEach(change::delete);
-            change.safetyRules().stream().map(SafetyRule::id).forEach(change::delete);
+            change.resources(RegionResources.SAFETY_RULE).stream()
+                    .forEach(rule -> change.delete(RegionResources.SAFETY_RULE, rule.id()));
             return true;
         });
     }

@@ -19,8 +19,11 @@ class ArchitectureTest {
         "org.jspecify..",
         "com.google.re2j..",
         "com.jayway.jsonpath..",
+        "jakarta.validation.constraints",
+        "com.fasterxml.jackson.annotation",
         "dev.holdfast.api..",
         "dev.holdfast.model..",
+        "dev.holdfast.region.model..",
         "dev.holdfast.region.declaration..",
         "dev.holdfast.region.safety.."
     };
@@ -54,7 +57,9 @@ class ArchitectureTest {
                     "java..",
                     "org.jspecify..",
                     "dev.holdfast.model..",
+                    "dev.holdfast.region.model..",
                     "dev.holdfast.platform.store",
+                    "dev.holdfast.region.store",
                     "dev.holdfast.region.rollout");
 
     @ArchTest

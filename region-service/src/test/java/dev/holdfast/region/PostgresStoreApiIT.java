@@ -10,7 +10,6 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
@@ -18,6 +17,7 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
+import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.DocumentFuzzRunner;
 import java.net.URI;
 import java.util.ArrayList;
@@ -77,7 +77,8 @@ class PostgresStoreApiIT {
             change.record(JournalEntry.of(EventType.CLUSTER_DELETED, "test", "test reset"));
             change.clusters().stream().map(Cluster::id).forEach(change::delete);
             change.regions().stream().map(Region::id).forEach(change::delete);
-            change.safetyRules().stream().map(SafetyRule::id).forEach(change::delete);
+            change.resources(RegionResources.SAFETY_RULE).stream()
+                    .forEach(rule -> change.delete(RegionResources.SAFETY_RULE, rule.id()));
             return true;
         });
     }

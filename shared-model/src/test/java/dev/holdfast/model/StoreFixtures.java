@@ -1,8 +1,5 @@
 package dev.holdfast.model;
 
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.EvacuationImpact;
-import dev.holdfast.model.evacuation.EvacuationPlan;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -39,7 +36,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 /** Minimal valid values that have not been stored. */
@@ -89,35 +85,6 @@ public final class StoreFixtures {
     public static RoutingControl disabledControl(String id) {
         return new RoutingControl(
                 new RoutingControlId(id), ControlState.OFF, SOME_TIME, "tester", Optional.empty(), Revision.NONE);
-    }
-
-    /** Returns an evacuation that has just started. */
-    public static Evacuation evacuation(String region, long number) {
-        return new Evacuation(
-                new RegionId(region),
-                number,
-                Evacuation.Cause.MANUAL,
-                EvacuationPlan.DEFAULT,
-                Evacuation.Phase.DRAINING,
-                0,
-                SOME_TIME,
-                Optional.empty(),
-                Set.of(),
-                false,
-                "started",
-                new EvacuationImpact(
-                        2,
-                        12.5,
-                        Optional.of(40),
-                        Optional.of(70),
-                        List.of(),
-                        List.of(new ClusterId("shop")),
-                        List.of()),
-                "tester",
-                Optional.of("repairs"),
-                SOME_TIME,
-                Optional.empty(),
-                Revision.NONE);
     }
 
     public static NodeHealth healthy(String node) {

@@ -1,14 +1,14 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Release;
-import dev.holdfast.model.deployment.RolloutPlan;
-import dev.holdfast.model.deployment.Scaling;
-import dev.holdfast.model.deployment.Strategy;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.Scaling;
+import dev.holdfast.region.model.deployment.Strategy;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

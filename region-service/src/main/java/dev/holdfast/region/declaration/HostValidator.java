@@ -1,11 +1,10 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.api.HostDeclaration;
 import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.model.deployment.Host;
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,5 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.FailoverPhase;
@@ -22,7 +20,10 @@ import dev.holdfast.region.evacuation.plan.ImpactEstimator;
 import dev.holdfast.region.evacuation.plan.RegionHealth;
 import dev.holdfast.region.lease.LeasedReconciler;
 import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RoutingControlService;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,7 +169,7 @@ final class EvacuationReconciler extends LeasedReconciler {
     }
 
     private static boolean hasActiveEvacuation(StateView view, RegionId region) {
-        return view.evacuations().stream()
+        return RegionResources.evacuations(view).stream()
                 .anyMatch(evacuation -> evacuation.region().equals(region) && !evacuation.hasEnded());
     }
 
@@ -188,7 +189,9 @@ final class EvacuationReconciler extends LeasedReconciler {
                         "Region " + region + " failed: " + failure.reason() + ". " + impact.describe())
                 .about(region)
                 .with(EvacuationService.eventDetails(started)));
-        change.put(started.transitionTo(Evacuation.Phase.EVACUATED, failure.reason(), change.now()));
+        change.put(
+                RegionResources.EVACUATION,
+                started.transitionTo(Evacuation.Phase.EVACUATED, failure.reason(), change.now()));
     }
 
     /** Records an event only when the reason changes. */
@@ -256,7 +259,7 @@ final class EvacuationReconciler extends LeasedReconciler {
     }
 
     private static boolean isStored(StateView view, Evacuation running) {
-        return view.evacuations().stream().anyMatch(running::equals);
+        return RegionResources.evacuations(view).stream().anyMatch(running::equals);
     }
 
     private static Evacuation persistDecision(

@@ -1,15 +1,8 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.api.DeploymentActionRequest;
-import dev.holdfast.api.EvacuationRequest;
-import dev.holdfast.api.EvacuationView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.EvacuationId;
-import dev.holdfast.model.evacuation.EvacuationImpact;
-import dev.holdfast.model.evacuation.EvacuationPlan;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -20,8 +13,14 @@ import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.evacuation.plan.EvacuationAction;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.EvacuationId;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
+import dev.holdfast.region.model.evacuation.EvacuationPlan;
+import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RegionService;
 import dev.holdfast.region.topology.RoutingControlService;
 import java.util.HashMap;
@@ -46,7 +45,7 @@ final class EvacuationService {
     }
 
     static Evacuation require(StateView view, EvacuationId id) {
-        return view.evacuations().stream()
+        return RegionResources.evacuations(view).stream()
                 .filter(evacuation -> evacuation.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
@@ -63,7 +62,7 @@ final class EvacuationService {
             EvacuationImpact impact,
             String actor,
             String reason) {
-        long before = view.evacuations().stream()
+        long before = RegionResources.evacuations(view).stream()
                 .filter(evacuation -> evacuation.region().equals(region))
                 .mapToLong(Evacuation::number)
                 .max()
@@ -108,7 +107,7 @@ final class EvacuationService {
         change.record(JournalEntry.of(type, actor, next.id() + ": " + message)
                 .about(next.region())
                 .with(eventDetails(next)));
-        return change.put(next);
+        return change.put(RegionResources.EVACUATION, next);
     }
 
     /**
@@ -124,7 +123,7 @@ final class EvacuationService {
         Violations violations = documentProcessor.validate(request);
         checkStages(plan.stages(), violations);
         violations.throwIfAny();
-        change.evacuations().stream()
+        RegionResources.evacuations(change).stream()
                 .filter(running -> !running.hasEnded())
                 .findFirst()
                 .ifPresent(EvacuationService::rejectConcurrentEvacuation);
@@ -144,7 +143,7 @@ final class EvacuationService {
                                 + request.reason().map(why -> ": " + why).orElse("") + ". " + impact.describe())
                 .about(region)
                 .with(eventDetails(started)));
-        return acceptedResponse(change.put(started));
+        return acceptedResponse(change.put(RegionResources.EVACUATION, started));
     }
 
     private static void rejectConcurrentEvacuation(Evacuation running) {

@@ -5,13 +5,7 @@ import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
-import dev.holdfast.api.DeploymentActionRequest;
-import dev.holdfast.api.EvacuationRequest;
-import dev.holdfast.api.EvacuationView;
 import dev.holdfast.api.Page;
-import dev.holdfast.api.RegionHealthView;
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.EvacuationId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
@@ -19,9 +13,13 @@ import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.evacuation.plan.EvacuationAction;
 import dev.holdfast.region.evacuation.plan.ImpactEstimator;
 import dev.holdfast.region.evacuation.plan.RegionHealth;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.EvacuationId;
+import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RegionService;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -92,7 +90,7 @@ class EvacuationsController {
             @RequestParam Optional<RegionId> region,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<EvacuationId> after) {
-        List<EvacuationView> found = store.read(view -> view.evacuations().stream()
+        List<EvacuationView> found = store.read(view -> RegionResources.evacuations(view).stream()
                 .filter(evacuation -> region.isEmpty() || region.get().equals(evacuation.region()))
                 .sorted(Comparator.comparing(Evacuation::id))
                 .map(EvacuationView::of)

@@ -1,6 +1,5 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.state.ClusterState;
@@ -15,7 +14,9 @@ import dev.holdfast.region.evacuation.plan.RegionResponseRates;
 import dev.holdfast.region.load.RegionLoads;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.store.RegionResources;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ final class RegionMonitor {
         Map<RegionId, RoutingControl> controls = view.routingControls().stream()
                 .filter(control -> control.id().cluster().isEmpty())
                 .collect(Collectors.toMap(control -> control.id().region(), Function.identity()));
-        Map<RegionId, Evacuation> evacuations = view.evacuations().stream()
+        Map<RegionId, Evacuation> evacuations = RegionResources.evacuations(view).stream()
                 .filter(evacuation -> !evacuation.hasEnded())
                 .collect(Collectors.toMap(Evacuation::region, Function.identity()));
         Map<RegionId, List<ClusterId>> unreadyApplications = evacuations.values().stream()

@@ -1,9 +1,9 @@
 package dev.holdfast.region.kubernetes;
 
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.PodSet;
-import dev.holdfast.model.deployment.Release;
 import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Release;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package dev.holdfast.region.kubernetes;
 
 import com.marcnuri.helm.Helm;
-import dev.holdfast.model.deployment.Chart;
+import dev.holdfast.region.model.deployment.Chart;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

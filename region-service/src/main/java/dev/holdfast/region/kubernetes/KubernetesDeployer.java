@@ -1,10 +1,10 @@
 package dev.holdfast.region.kubernetes;
 
-import dev.holdfast.model.deployment.Chart;
-import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Chart;
+import dev.holdfast.region.model.deployment.PodSet;
 import dev.holdfast.region.rollout.ObservedPods;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.kubernetes;
 
-import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.replication.Digest;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.region.model.deployment.PodSet;
 import java.util.Locale;
 import java.util.Map;
 

@@ -1,13 +1,13 @@
 package dev.holdfast.region.kubernetes;
 
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.PodSet;
-import dev.holdfast.model.deployment.Release;
-import dev.holdfast.model.deployment.Resources;
-import dev.holdfast.model.deployment.Scaling;
 import dev.holdfast.model.replication.Digest;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.Resources;
+import dev.holdfast.region.model.deployment.Scaling;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Rollout;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;

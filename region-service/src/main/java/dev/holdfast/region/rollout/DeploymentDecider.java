@@ -1,11 +1,11 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.RolloutPlan;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.RolloutPlan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

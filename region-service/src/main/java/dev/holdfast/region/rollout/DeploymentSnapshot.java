@@ -1,7 +1,7 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Deployment;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Deployment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Host;
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.PodSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.Strategy;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

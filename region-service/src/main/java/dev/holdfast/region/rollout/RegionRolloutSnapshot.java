@@ -1,7 +1,7 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.RolloutPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.Strategy;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.Strategy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

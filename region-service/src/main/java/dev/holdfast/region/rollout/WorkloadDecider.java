@@ -1,12 +1,5 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.Host;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.PodSet;
-import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.state.ClusterState;
@@ -17,6 +10,13 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Rollout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,20 +1,22 @@
 package dev.holdfast.region.rollout;
 
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.Host;
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.PodSet;
-import dev.holdfast.model.deployment.Release;
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.Scaling;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.Scaling;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -81,8 +83,7 @@ public record WorkloadSnapshot(
                     .flatMap(Function.identity())
                     .distinct()
                     .filter(number -> number != newest.number())
-                    .forEach(number -> view.workloads()
-                            .deployment(application.cluster(), number)
+                    .forEach(number -> view.resource(RegionResources.DEPLOYMENT, application.cluster(), number)
                             .ifPresent(deployment -> releases.put(number, deployment.release())));
             return new DeployedApplication(application, newest, releases);
         }
@@ -143,9 +144,9 @@ public record WorkloadSnapshot(
         WorkloadSnapshot base = of(
                 view,
                 cluster,
-                view.workloads().hosts(),
-                view.workloads().instances(),
-                view.workloads().podSets());
+                view.resources(RegionResources.HOST),
+                view.resources(RegionResources.INSTANCE),
+                view.resources(RegionResources.POD_SET));
         return base.withObservation(base.now(), observed);
     }
 
@@ -168,13 +169,11 @@ public record WorkloadSnapshot(
                 view.now(),
                 cluster,
                 view.clusterSnapshot(cluster),
-                view.workloads()
-                        .application(cluster)
-                        .flatMap(application -> view.workloads()
-                                .latestDeployment(cluster)
+                view.resource(RegionResources.APPLICATION, cluster)
+                        .flatMap(application -> Workloads.latestDeployment(view, cluster)
                                 .map(newest -> DeployedApplication.of(
                                         view,
-                                        application.withScales(view.workloads().scalesOf(cluster)),
+                                        application.withScales(Workloads.scalesOf(view, cluster)),
                                         newest,
                                         own.getOrDefault(true, List.of()),
                                         pods))),

@@ -1,10 +1,5 @@
 package dev.holdfast.region.runner;
 
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.Scale;
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -17,10 +12,17 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.Scale;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.rollout.ObservedPods;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
 import dev.holdfast.region.scaling.ScalingDecider;
 import dev.holdfast.region.scaling.ScalingInputs;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,10 +61,10 @@ final class Autoscaler {
             StateView view, DisabledRegions regions, Map<RegionId, Instant> draining, Set<RegionId> failingBack) {
 
         static TrafficShifts of(StateView view) {
-            Map<RegionId, Instant> draining = view.evacuations().stream()
+            Map<RegionId, Instant> draining = RegionResources.evacuations(view).stream()
                     .filter(Evacuation::draining)
                     .collect(Collectors.toMap(Evacuation::region, Evacuation::startedAt));
-            Set<RegionId> failingBack = view.evacuations().stream()
+            Set<RegionId> failingBack = RegionResources.evacuations(view).stream()
                     .filter(evacuation -> evacuation.phase() == Evacuation.Phase.FAILING_BACK)
                     .map(Evacuation::region)
                     .collect(Collectors.toSet());
@@ -133,8 +135,7 @@ final class Autoscaler {
             if (!failingBack.contains(region)) {
                 return 0;
             }
-            ApplicationSettings declared = view.workloads()
-                    .application(application.cluster())
+            ApplicationSettings declared = view.resource(RegionResources.APPLICATION, application.cluster())
                     .map(Application::settings)
                     .orElse(application.settings());
             List<RegionId> others = application.settings().regions().keySet().stream()
@@ -195,7 +196,7 @@ final class Autoscaler {
                                         .formatted(next.application(), next.nodes(), next.region(), next.reason()))
                         .about(next.application())
                         .with(Map.of("region", next.region().value(), "nodes", next.nodes())));
-                return change.workloads().put(next);
+                return change.put(RegionResources.SCALE, next);
             });
         }
     }
@@ -260,8 +261,8 @@ final class Autoscaler {
             Map<ScalingKey, Integer> kubernetesCounts) {
         ClusterId id = application.cluster();
         Map<RegionId, Scale> scales =
-                view.workloads().scalesOf(id).stream().collect(Collectors.toMap(Scale::region, Function.identity()));
-        List<Instance> instances = view.workloads().instancesOf(id);
+                Workloads.scalesOf(view, id).stream().collect(Collectors.toMap(Scale::region, Function.identity()));
+        List<Instance> instances = Workloads.instancesOf(view, id);
         Optional<ClusterState.ClusterSnapshot> clusterSnapshot = view.clusterSnapshot(id);
         List<Scale> changes = new ArrayList<>();
         application

@@ -1,12 +1,12 @@
 package dev.holdfast.region.runner;
 
 import dev.holdfast.api.NodeTrafficView;
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentId;
-import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentId;
+import dev.holdfast.region.model.deployment.Rollout;
 import dev.holdfast.region.rollout.ReleaseStats;
 import java.time.Duration;
 import java.time.Instant;

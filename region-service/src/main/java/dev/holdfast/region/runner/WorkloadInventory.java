@@ -1,19 +1,20 @@
 package dev.holdfast.region.runner;
 
 import dev.holdfast.api.host.InstanceSpec;
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Host;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.PodSet;
-import dev.holdfast.model.deployment.Resources;
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.kubernetes.DesiredPods;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Resources;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
+import dev.holdfast.region.store.RegionResources;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -49,12 +50,12 @@ record WorkloadInventory(
     }
 
     static WorkloadInventory of(StateView view) {
-        List<Host> hosts = view.workloads().hosts();
-        List<Instance> instances = view.workloads().instances();
-        List<PodSet> podSets = view.workloads().podSets();
+        List<Host> hosts = view.resources(RegionResources.HOST);
+        List<Instance> instances = view.resources(RegionResources.INSTANCE);
+        List<PodSet> podSets = view.resources(RegionResources.POD_SET);
         Set<ClusterId> clusters = new TreeSet<>();
         Stream.of(
-                        view.workloads().applications().stream().map(Application::cluster),
+                        view.resources(RegionResources.APPLICATION).stream().map(Application::cluster),
                         instances.stream().map(Instance::application),
                         podSets.stream().map(PodSet::application))
                 .flatMap(Function.identity())
@@ -65,7 +66,7 @@ record WorkloadInventory(
                         || !snapshot.instances().isEmpty()
                         || !snapshot.pods().isEmpty())
                 .toList();
-        boolean movesTraffic = view.evacuations().stream().anyMatch(Evacuation::movesTraffic);
+        boolean movesTraffic = RegionResources.evacuations(view).stream().anyMatch(Evacuation::movesTraffic);
         return new WorkloadInventory(
                 view.revision(), snapshots, desiredInstances(hosts, snapshots), desiredPods(snapshots, movesTraffic));
     }

@@ -1,7 +1,6 @@
 package dev.holdfast.region.runner;
 
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -14,6 +13,7 @@ import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.lease.LeasedReconciler;
 import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.rollout.WorkloadDecider;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
 import java.time.Duration;

@@ -1,15 +1,17 @@
 package dev.holdfast.region.runner;
 
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.Rollout;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.Rollout;
 import dev.holdfast.region.rollout.WorkloadDecider;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +36,15 @@ final class WorkloadRecorder {
     String record(StateChange change) {
         JournalEntry entry = JournalEntry.of(eventType(), ACTOR, eventMessage()).with(eventDetails());
         change.record(snapshot.clusterSnapshot().isPresent() ? entry.about(snapshot.cluster()) : entry);
-        decision.deletedInstances().forEach(change.workloads()::deleteInstance);
+        decision.deletedInstances().forEach(node -> change.delete(RegionResources.INSTANCE, node));
         change.deleteNodes(decision.removedNodes());
         change.putNodes(decision.nodes());
-        decision.instances().forEach(change.workloads()::put);
-        decision.deletedPods().forEach(change.workloads()::delete);
-        decision.pods().forEach(change.workloads()::put);
-        decision.deployment().ifPresent(change.workloads()::put);
+        Workloads.putInstances(change, decision.instances());
+        decision.deletedPods()
+                .forEach(pods ->
+                        change.delete(RegionResources.POD_SET, pods.application(), pods.region(), pods.release()));
+        decision.pods().forEach(pods -> change.put(RegionResources.POD_SET, pods));
+        decision.deployment().ifPresent(deployment -> change.put(RegionResources.DEPLOYMENT, deployment));
         return entry.message();
     }
 

@@ -4,7 +4,6 @@ import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;

@@ -1,7 +1,6 @@
 package dev.holdfast.region.safety;
 
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.topology.ClusterId;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.region.scaling;
 
-import dev.holdfast.model.deployment.Scaling;
+import dev.holdfast.region.model.deployment.Scaling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

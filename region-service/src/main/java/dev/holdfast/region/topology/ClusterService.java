@@ -6,7 +6,6 @@ import dev.holdfast.api.NodeView;
 import dev.holdfast.api.PrimaryView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -31,8 +30,10 @@ import dev.holdfast.region.declaration.NodeMapper;
 import dev.holdfast.region.declaration.PrimaryValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.kubernetes.KubernetesLabels;
+import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.Workloads;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -179,7 +180,7 @@ final class ClusterService {
     /** Returns the nodes that the application of the cluster or Kubernetes discovery manages. */
     private static Set<NodeId> dynamicNodeIds(StateView view, ClusterId id, List<Node> nodes) {
         return Stream.concat(
-                        view.workloads().instancesOf(id).stream().map(Instance::node),
+                        Workloads.instancesOf(view, id).stream().map(Instance::node),
                         nodes.stream().filter(KubernetesLabels::isDiscovered).map(Node::id))
                 .collect(Collectors.toSet());
     }

@@ -4,7 +4,6 @@ import dev.holdfast.api.RegionDeclaration;
 import dev.holdfast.api.RegionView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.deployment.Host;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -18,9 +17,11 @@ import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.RegionValidator;
 import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.model.deployment.Host;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.safety.SafetyDecider;
+import dev.holdfast.region.store.RegionResources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,7 @@ public final class RegionService {
     }
 
     private static List<Host> hostsIn(StateView view, RegionId region) {
-        return view.workloads().hosts().stream()
+        return view.resources(RegionResources.HOST).stream()
                 .filter(host -> host.region().equals(region))
                 .toList();
     }

@@ -13,7 +13,6 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
@@ -27,9 +26,11 @@ import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.safety.RoutingControlSnapshot;
 import dev.holdfast.region.safety.SafetyDecider;
+import dev.holdfast.region.safety.SafetyRuleId;
 import dev.holdfast.region.safety.SafetyViolation;
 import dev.holdfast.region.safety.SafetyViolation.ClustersLeftWithoutNodes;
 import dev.holdfast.region.safety.SafetyViolation.RuleViolation;
+import dev.holdfast.region.store.RegionResources;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -272,7 +273,7 @@ public final class RoutingControlService {
                 view.now(),
                 view.regions().stream().map(Region::id).toList(),
                 view.routingControls(),
-                view.safetyRules(),
+                view.resources(RegionResources.SAFETY_RULE),
                 clusters);
     }
 

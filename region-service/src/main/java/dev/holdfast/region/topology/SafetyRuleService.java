@@ -1,16 +1,11 @@
 package dev.holdfast.region.topology;
 
-import dev.holdfast.api.MasterSwitchRequest;
-import dev.holdfast.api.SafetyRuleDeclaration;
-import dev.holdfast.api.SafetyRuleView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.routing.SafetyRule;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -20,6 +15,9 @@ import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.safety.SafetyRule;
+import dev.holdfast.region.safety.SafetyRuleId;
+import dev.holdfast.region.store.RegionResources;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +45,7 @@ final class SafetyRuleService {
     static List<SafetyRuleView> list(StateView view) {
         SafetyRule builtIn =
                 SafetyRule.oneRegion(view.regions().stream().map(Region::id).toList());
-        return Stream.concat(Stream.of(builtIn), view.safetyRules().stream())
+        return Stream.concat(Stream.of(builtIn), view.resources(RegionResources.SAFETY_RULE).stream())
                 .map(SafetyRuleView::of)
                 .sorted((one, other) -> one.id().compareTo(other.id()))
                 .toList();
@@ -62,7 +60,7 @@ final class SafetyRuleService {
 
     /** Throws a {@code ProblemException} if a rule references a routing control that is about to be deleted. */
     static void requireUnreferenced(StateView view, Predicate<RoutingControlId> isBeingDeleted) {
-        view.safetyRules().stream()
+        view.resources(RegionResources.SAFETY_RULE).stream()
                 .filter(rule -> rule.controls().stream().anyMatch(isBeingDeleted))
                 .findFirst()
                 .ifPresent(rule -> {
@@ -115,7 +113,7 @@ final class SafetyRuleService {
         change.record(JournalEntry.of(
                         EventType.SAFETY_RULE_DELETED, Caller.current().name(), "Safety rule " + id + " was deleted")
                 .with(documentProcessor.toFieldMap(SafetyRuleDeclaration.of(rule))));
-        change.delete(id);
+        change.delete(RegionResources.SAFETY_RULE, id);
         return ResourceResponses.noContent();
     }
 
@@ -128,7 +126,7 @@ final class SafetyRuleService {
         change.record(
                 JournalEntry.of(EventType.SAFETY_RULE_DECLARED, Caller.current().name(), message + reason)
                         .with(changes));
-        return change.put(after);
+        return change.put(RegionResources.SAFETY_RULE, after);
     }
 
     private static void check(StateView view, SafetyRuleId id, SafetyRuleDeclaration declared, Violations violations) {
@@ -168,7 +166,7 @@ final class SafetyRuleService {
     }
 
     private static Optional<SafetyRule> find(StateView view, SafetyRuleId id) {
-        return view.safetyRules().stream().filter(rule -> rule.id().equals(id)).findFirst();
+        return view.resource(RegionResources.SAFETY_RULE, id);
     }
 
     private static ProblemException notFound(SafetyRuleId id) {

@@ -5,16 +5,13 @@ import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
-import dev.holdfast.api.MasterSwitchRequest;
 import dev.holdfast.api.Page;
-import dev.holdfast.api.SafetyRuleDeclaration;
-import dev.holdfast.api.SafetyRuleView;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.safety.SafetyRuleId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -1,11 +1,7 @@
 package dev.holdfast.region.workload;
 
-import dev.holdfast.api.ApplicationView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Deployment;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -19,8 +15,13 @@ import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.ApplicationValidator;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Deployment;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.ResponseEntity;
@@ -37,8 +38,7 @@ final class ApplicationService {
     }
 
     static Application require(StateView view, ClusterId id) {
-        return view.workloads()
-                .application(id)
+        return view.resource(RegionResources.APPLICATION, id)
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.APPLICATION_NOT_FOUND,
                         "Application " + id + " does not exist; GET /api/v1/applications lists all applications."));
@@ -48,15 +48,15 @@ final class ApplicationService {
         return new ApplicationView(
                 application.cluster(),
                 application.settings(),
-                view.workloads().latestDeployment(application.cluster()).map(Deployment::id),
-                view.workloads().instancesOf(application.cluster()),
-                view.workloads().podSetsOf(application.cluster()),
+                Workloads.latestDeployment(view, application.cluster()).map(Deployment::id),
+                Workloads.instancesOf(view, application.cluster()),
+                Workloads.podSetsOf(view, application.cluster()),
                 application.version());
     }
 
     ResponseEntity<?> declare(
             StateChange change, Preconditions preconditions, ClusterId id, ApplicationSettings declared) {
-        Optional<Application> existing = change.workloads().application(id);
+        Optional<Application> existing = change.resource(RegionResources.APPLICATION, id);
         preconditions.require("application " + id, existing.map(Application::version));
         Violations violations = documentProcessor.validate(declared);
         violations.throwIfAny();
@@ -91,19 +91,19 @@ final class ApplicationService {
                 JournalEntry.of(EventType.APPLICATION_DECLARED, Caller.current().name(), message)
                         .about(after.cluster())
                         .with(changes));
-        return change.workloads().put(after);
+        return change.put(RegionResources.APPLICATION, after);
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id) {
         Application application = require(change, id);
         preconditions.require("application " + id, Optional.of(application.version()));
-        int instances = change.workloads().instancesOf(id).size();
+        int instances = Workloads.instancesOf(change, id).size();
         change.record(JournalEntry.of(
                         EventType.APPLICATION_DELETED,
                         Caller.current().name(),
                         "Application " + id + " was deleted; stopping its " + instances + " instances")
                 .about(id));
-        change.workloads().delete(id);
+        change.delete(RegionResources.APPLICATION, id);
         return ResourceResponses.noContent();
     }
 }

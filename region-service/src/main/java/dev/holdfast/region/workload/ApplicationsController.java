@@ -5,17 +5,17 @@ import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
-import dev.holdfast.api.ApplicationView;
 import dev.holdfast.api.Page;
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.RegionResources;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -65,7 +65,7 @@ class ApplicationsController {
             @RequestParam Optional<ClusterId> after) {
         return store.read(view -> {
             Page<Application> page = Pagination.page(
-                    view.workloads().applications(),
+                    view.resources(RegionResources.APPLICATION),
                     application -> application.cluster().value(),
                     after.map(ClusterId::value),
                     limit);

@@ -1,23 +1,8 @@
 package dev.holdfast.region.workload;
 
-import dev.holdfast.api.DeploymentActionRequest;
-import dev.holdfast.api.DeploymentRequest;
-import dev.holdfast.api.DeploymentView;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentId;
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.Host;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.PodSet;
-import dev.holdfast.model.deployment.Release;
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.RolloutPlan;
-import dev.holdfast.model.deployment.Strategy;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -31,8 +16,23 @@ import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.ApplicationValidator;
 import dev.holdfast.region.declaration.Violations;
 import dev.holdfast.region.kubernetes.KubernetesDeployer;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentId;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.Strategy;
+import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.rollout.DeploymentAction;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -63,8 +63,10 @@ final class DeploymentService {
         Optional<Deployment> found = dash < 0
                 ? Optional.empty()
                 : parseNumber(id.value().substring(dash + 1))
-                        .flatMap(number -> view.workloads()
-                                .deployment(new ClusterId(id.value().substring(0, dash)), number));
+                        .flatMap(number -> view.resource(
+                                RegionResources.DEPLOYMENT,
+                                new ClusterId(id.value().substring(0, dash)),
+                                number));
         return found.orElseThrow(() -> new ProblemException(
                 ProblemCode.DEPLOYMENT_NOT_FOUND,
                 "Deployment " + id + " does not exist; GET /api/v1/deployments?application=ID "
@@ -79,7 +81,7 @@ final class DeploymentService {
         Violations violations = documentProcessor.validate(request);
         violations.throwIfAny();
         Application application = ApplicationService.require(change, request.application());
-        Optional<Deployment> newest = change.workloads().latestDeployment(application.cluster());
+        Optional<Deployment> newest = Workloads.latestDeployment(change, application.cluster());
         newest.filter(running -> !running.state().isFinal()).ifPresent(DeploymentService::rejectConcurrentDeployment);
         RolloutPlan plan =
                 request.rollout().orElseGet(() -> application.settings().rollout());
@@ -116,7 +118,7 @@ final class DeploymentService {
                         documentProcessor.toFieldMap(started.release()),
                         "rollout",
                         documentProcessor.toFieldMap(plan))));
-        return acceptedResponse(change.workloads().put(started));
+        return acceptedResponse(change.put(RegionResources.DEPLOYMENT, started));
     }
 
     /**
@@ -126,9 +128,9 @@ final class DeploymentService {
         return 1
                 + Stream.of(
                                 newest.stream().map(Deployment::number),
-                                view.workloads().instancesOf(application).stream()
+                                Workloads.instancesOf(view, application).stream()
                                         .map(Instance::release),
-                                view.workloads().podSetsOf(application).stream().map(PodSet::release))
+                                Workloads.podSetsOf(view, application).stream().map(PodSet::release))
                         .flatMap(Function.identity())
                         .max(Comparator.naturalOrder())
                         .orElse(0L);
@@ -164,10 +166,10 @@ final class DeploymentService {
     private static void requireCapacity(
             StateView view, Application application, Strategy strategy, Violations violations) {
         ApplicationSettings settings = application
-                .withScales(view.workloads().scalesOf(application.cluster()))
+                .withScales(Workloads.scalesOf(view, application.cluster()))
                 .settings();
-        List<Host> hosts = view.workloads().hosts();
-        List<Instance> all = view.workloads().instances();
+        List<Host> hosts = view.resources(RegionResources.HOST);
+        List<Instance> all = view.resources(RegionResources.INSTANCE);
         for (RegionId region : new TreeSet<>(settings.regions().keySet())) {
             Map<Boolean, Long> instances = all.stream()
                     .filter(instance -> instance.region().equals(region))
@@ -216,8 +218,8 @@ final class DeploymentService {
      */
     private static Map<RegionId, Rollout> initialRollouts(
             StateView view, Application application, Optional<Deployment> newest) {
-        List<Instance> instances = view.workloads().instancesOf(application.cluster());
-        List<PodSet> pods = view.workloads().podSetsOf(application.cluster());
+        List<Instance> instances = Workloads.instancesOf(view, application.cluster());
+        List<PodSet> pods = Workloads.podSetsOf(view, application.cluster());
         Map<RegionId, Rollout> rollouts = new HashMap<>();
         application.settings().regions().keySet().forEach(region -> {
             Optional<Long> runs = newest.flatMap(
@@ -268,22 +270,22 @@ final class DeploymentService {
         change.record(JournalEntry.of(EventType.DEPLOYMENT_CHANGED, caller, id + ": " + why)
                 .about(deployment.application())
                 .with(details));
-        return acceptedResponse(change.workloads().put(next));
+        return acceptedResponse(change.put(RegionResources.DEPLOYMENT, next));
     }
 
     static List<DeploymentView> listFor(
             StateView view, ClusterId application, Optional<DeploymentId> after, int limit) {
         ApplicationService.require(view, application);
         long before = after.map(id -> require(view, id).number()).orElse(Long.MAX_VALUE);
-        return view.workloads().deployments(application, before, limit).stream()
+        return Workloads.deployments(view, application, before, limit).stream()
                 .map(DeploymentView::of)
                 .toList();
     }
 
     /** Returns the latest deployment of each application, sorted by ID. */
     static List<DeploymentView> latestPerApplication(StateView view) {
-        return view.workloads().applications().stream()
-                .flatMap(application -> view.workloads().latestDeployment(application.cluster()).stream())
+        return view.resources(RegionResources.APPLICATION).stream()
+                .flatMap(application -> Workloads.latestDeployment(view, application.cluster()).stream())
                 .map(DeploymentView::of)
                 .sorted(Comparator.comparing(DeploymentView::id))
                 .toList();

@@ -5,15 +5,13 @@ import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
-import dev.holdfast.api.DeploymentActionRequest;
-import dev.holdfast.api.DeploymentRequest;
-import dev.holdfast.api.DeploymentView;
 import dev.holdfast.api.Page;
-import dev.holdfast.model.deployment.DeploymentId;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.model.deployment.DeploymentId;
+import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import dev.holdfast.region.rollout.DeploymentAction;

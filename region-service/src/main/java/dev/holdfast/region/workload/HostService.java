@@ -1,12 +1,8 @@
 package dev.holdfast.region.workload;
 
-import dev.holdfast.api.HostDeclaration;
-import dev.holdfast.api.HostView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.deployment.Host;
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
@@ -16,10 +12,15 @@ import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.Preconditions;
 import dev.holdfast.region.declaration.DocumentDiff;
+import dev.holdfast.region.declaration.HostDeclaration;
 import dev.holdfast.region.declaration.HostValidator;
 import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.request.DocumentProcessor;
 import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,31 +38,31 @@ final class HostService {
     }
 
     static List<HostView> views(StateView view) {
-        List<Instance> instances = view.workloads().instances();
-        return view.workloads().hosts().stream()
+        List<Instance> instances = view.resources(RegionResources.INSTANCE);
+        return view.resources(RegionResources.HOST).stream()
                 .map(host -> HostView.of(host, instancesOn(host.id(), instances).size()))
                 .toList();
     }
 
     static HostView view(StateView view, HostId id) {
         return HostView.of(
-                require(view, id), instancesOn(id, view.workloads().instances()).size());
+                require(view, id),
+                instancesOn(id, view.resources(RegionResources.INSTANCE)).size());
     }
 
     private static Host require(StateView view, HostId id) {
-        return view.workloads()
-                .host(id)
+        return view.resource(RegionResources.HOST, id)
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.HOST_NOT_FOUND,
                         "Host " + id + " does not exist; GET /api/v1/hosts lists all hosts."));
     }
 
     ResponseEntity<?> declare(StateChange change, Preconditions preconditions, HostId id, HostDeclaration declared) {
-        Optional<Host> existing = change.workloads().host(id);
+        Optional<Host> existing = change.resource(RegionResources.HOST, id);
         preconditions.require("host " + id, existing.map(Host::version));
         Violations violations = documentProcessor.validate(declared);
         violations.throwIfAny();
-        List<Instance> instances = instancesOn(id, change.workloads().instances());
+        List<Instance> instances = instancesOn(id, change.resources(RegionResources.INSTANCE));
         HostValidator.check(id, declared, change.region(declared.region()), existing, instances, violations);
         violations.throwIfAny();
         Host desired = new Host(
@@ -89,7 +90,7 @@ final class HostService {
         change.record(JournalEntry.of(EventType.HOST_DECLARED, Caller.current().name(), message)
                 .about(after.region())
                 .with(changes));
-        return change.workloads().put(after);
+        return change.put(RegionResources.HOST, after);
     }
 
     /**
@@ -101,7 +102,7 @@ final class HostService {
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, HostId id, Optional<String> forceReason) {
         Host host = require(change, id);
         preconditions.require("host " + id, Optional.of(host.version()));
-        List<Instance> instances = instancesOn(id, change.workloads().instances());
+        List<Instance> instances = instancesOn(id, change.resources(RegionResources.INSTANCE));
         long serving = instances.stream()
                 .filter(instance -> forceReason.isPresent()
                         ? change.health(instance.node())
@@ -142,8 +143,8 @@ final class HostService {
                                 .map(instance -> instance.node().value())
                                 .toList())));
         change.deleteNodes(instances.stream().map(Instance::node).toList());
-        instances.forEach(instance -> change.workloads().deleteInstance(instance.node()));
-        change.workloads().delete(id);
+        instances.forEach(instance -> change.delete(RegionResources.INSTANCE, instance.node()));
+        Workloads.deleteHost(change, id);
         return ResourceResponses.noContent();
     }
 

@@ -5,14 +5,13 @@ import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
-import dev.holdfast.api.HostDeclaration;
-import dev.holdfast.api.HostView;
 import dev.holdfast.api.Page;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.SafetyOverride;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.declaration.HostDeclaration;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
 import io.swagger.v3.oas.annotations.Operation;

@@ -5,13 +5,15 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.client.CallHeaders;
-import dev.holdfast.model.deployment.Host;
-import dev.holdfast.model.deployment.Instance;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.host.HostAgentClients;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -44,10 +46,10 @@ final class InstanceOutputReader {
     }
 
     private static Host findHost(StateView view, ClusterId application, NodeId instance) {
-        return view.workloads().instancesOf(application).stream()
+        return Workloads.instancesOf(view, application).stream()
                 .filter(own -> own.node().equals(instance))
                 .map(Instance::host)
-                .flatMap(host -> view.workloads().host(host).stream())
+                .flatMap(host -> view.resource(RegionResources.HOST, host).stream())
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.NODE_NOT_FOUND,

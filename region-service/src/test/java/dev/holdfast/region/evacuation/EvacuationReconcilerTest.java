@@ -10,13 +10,6 @@ import dev.holdfast.api.GatewayTrafficView;
 import dev.holdfast.api.PrimariesApi;
 import dev.holdfast.api.RegionTrafficApi;
 import dev.holdfast.client.ServiceReplicas;
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Resources;
-import dev.holdfast.model.deployment.RolloutPlan;
-import dev.holdfast.model.deployment.Scaling;
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.ObserverId;
@@ -36,7 +29,15 @@ import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.load.RegionTrafficPoller;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Resources;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.Scaling;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import dev.holdfast.region.safety.ControlSetting;
+import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RoutingControlService;
 import java.time.Duration;
 import java.util.HashMap;
@@ -166,7 +167,8 @@ class EvacuationReconcilerTest {
     }
 
     private Evacuation newest() {
-        return store.<List<Evacuation>>read(view -> view.evacuations()).getFirst();
+        return store.<List<Evacuation>>read(view -> RegionResources.evacuations(view))
+                .getFirst();
     }
 
     private void setControl(ControlSetting setting) {
@@ -183,8 +185,10 @@ class EvacuationReconcilerTest {
         EvacuationImpact impact =
                 new EvacuationImpact(2, 0, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
         change.record(entry(EventType.EVACUATION_STARTED).about(EU));
-        return change.put(EvacuationService.newEvacuation(
-                change, EU, Evacuation.Cause.MANUAL, SETTINGS.automaticEvacuationPlan(), impact, "ada", ""));
+        return change.put(
+                RegionResources.EVACUATION,
+                EvacuationService.newEvacuation(
+                        change, EU, Evacuation.Cause.MANUAL, SETTINGS.automaticEvacuationPlan(), impact, "ada", ""));
     }
 
     @Test
@@ -264,8 +268,9 @@ class EvacuationReconcilerTest {
                 new ApplicationSettings.RegionSettings(2, Map.of(), scaling, Resources.NONE);
         store.change(change -> {
             change.record(entry(EventType.APPLICATION_DECLARED));
-            return change.workloads()
-                    .put(new Application(
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
                             SHOP,
                             new ApplicationSettings(
                                     Map.of(EU, regional, new RegionId("us"), regional), RolloutPlan.DEFAULT, TICK),

@@ -5,12 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.marcnuri.helm.Helm;
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.region.ApiTest;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.store.RegionResources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -143,7 +144,7 @@ class KubernetesDeploymentIT extends ApiTest {
     }
 
     private List<PodSet> podSets() {
-        return store.read(view -> view.workloads().podSets());
+        return store.read(view -> view.resources(RegionResources.POD_SET));
     }
 
     private static List<Deployment> deployments() {

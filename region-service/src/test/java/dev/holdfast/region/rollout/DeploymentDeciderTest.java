@@ -2,14 +2,14 @@ package dev.holdfast.region.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.Rollout.Phase;
-import dev.holdfast.model.deployment.RolloutPlan;
-import dev.holdfast.model.deployment.RolloutPlan.OnFailure;
-import dev.holdfast.model.deployment.Strategy;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.Rollout.Phase;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.RolloutPlan.OnFailure;
+import dev.holdfast.region.model.deployment.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;

@@ -7,7 +7,6 @@ import static dev.holdfast.model.StoreFixtures.node;
 import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.AdminState;
@@ -17,6 +16,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.store.RegionResources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +56,7 @@ class PodSetPlannerTest {
                         Revision.NONE));
                 change.put(healthy(pod.id().value()));
             }
-            return change.workloads().put(new PodSet(SHOP, EU, 7, 2, Set.of(DRAINING_POD), Revision.NONE));
+            return change.put(RegionResources.POD_SET, new PodSet(SHOP, EU, 7, 2, Set.of(DRAINING_POD), Revision.NONE));
         });
     }
 

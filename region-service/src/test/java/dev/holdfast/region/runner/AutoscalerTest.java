@@ -3,23 +3,10 @@ package dev.holdfast.region.runner;
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.disabledControl;
 import static dev.holdfast.model.StoreFixtures.entry;
-import static dev.holdfast.model.StoreFixtures.evacuation;
 import static dev.holdfast.model.StoreFixtures.region;
+import static dev.holdfast.region.store.RegionFixtures.evacuation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Container;
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.PodSet;
-import dev.holdfast.model.deployment.Release;
-import dev.holdfast.model.deployment.Resources;
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.RolloutPlan;
-import dev.holdfast.model.deployment.Scale;
-import dev.holdfast.model.deployment.Scaling;
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.Balancing;
@@ -32,7 +19,22 @@ import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Container;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.Resources;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.Scale;
+import dev.holdfast.region.model.deployment.Scaling;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.rollout.ObservedPods;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -75,8 +77,9 @@ class AutoscalerTest {
             change.put(region("eu", "a"));
             change.put(region("us", "a"));
             change.put(cluster("shop"));
-            change.workloads()
-                    .put(new Application(
+            change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
                             SHOP,
                             new ApplicationSettings(
                                     Map.of(EU, regional, US, regional), RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
@@ -84,9 +87,11 @@ class AutoscalerTest {
             Rollout done =
                     Rollout.waiting(Optional.empty(), change.now()).transitionTo(Rollout.Phase.DONE, change.now());
             List.of(EU, US)
-                    .forEach(region -> change.workloads().put(new PodSet(SHOP, region, 1, 3, Set.of(), Revision.NONE)));
-            return change.workloads()
-                    .put(new Deployment(
+                    .forEach(region -> change.put(
+                            RegionResources.POD_SET, new PodSet(SHOP, region, 1, 3, Set.of(), Revision.NONE)));
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    new Deployment(
                             SHOP,
                             1,
                             new Release(
@@ -111,7 +116,7 @@ class AutoscalerTest {
         Lease lease = store.acquire("deployments", "me", Duration.ofMinutes(1)).orElseThrow();
         clock.advance(Duration.ofSeconds(1));
         autoscaler.scale(store.read(WorkloadInventory::of), store, lease);
-        return store.<List<Scale>>read(view -> view.workloads().scalesOf(SHOP)).stream()
+        return store.<List<Scale>>read(view -> Workloads.scalesOf(view, SHOP)).stream()
                 .filter(scale -> scale.region().equals(region))
                 .mapToInt(Scale::nodes)
                 .findFirst()
@@ -122,7 +127,7 @@ class AutoscalerTest {
     void prescalesOnceForEvacuationAndHoldsUntilTrafficHasMoved() {
         Evacuation draining = store.change(change -> {
             change.record(entry(EventType.EVACUATION_STARTED));
-            return change.put(evacuation("us", 1));
+            return change.put(RegionResources.EVACUATION, evacuation("us", 1));
         });
         assertThat(reconcileAndGetCount(EU)).isEqualTo(6);
         assertThat(reconcileAndGetCount(EU))
@@ -133,7 +138,8 @@ class AutoscalerTest {
 
         store.change(change -> {
             change.record(entry(EventType.EVACUATION_CHANGED));
-            return change.put(draining.transitionTo(Evacuation.Phase.EVACUATED, "", change.now()));
+            return change.put(
+                    RegionResources.EVACUATION, draining.transitionTo(Evacuation.Phase.EVACUATED, "", change.now()));
         });
         running.put(EU, 5);
         assertThat(reconcileAndGetCount(EU)).isEqualTo(5);
@@ -144,14 +150,18 @@ class AutoscalerTest {
         Evacuation evacuated = store.change(change -> {
             change.record(entry(EventType.EVACUATION_STARTED).about(US));
             change.put(disabledControl("us"));
-            return change.put(evacuation("us", 1).transitionTo(Evacuation.Phase.EVACUATED, "", change.now()));
+            return change.put(
+                    RegionResources.EVACUATION,
+                    evacuation("us", 1).transitionTo(Evacuation.Phase.EVACUATED, "", change.now()));
         });
         running.putAll(Map.of(EU, 8, US, 2));
         assertThat(reconcileAndGetCount(US)).isEqualTo(2);
 
         store.change(change -> {
             change.record(entry(EventType.EVACUATION_CHANGED));
-            return change.put(evacuated.transitionTo(Evacuation.Phase.FAILING_BACK, "", change.now()));
+            return change.put(
+                    RegionResources.EVACUATION,
+                    evacuated.transitionTo(Evacuation.Phase.FAILING_BACK, "", change.now()));
         });
         assertThat(reconcileAndGetCount(US)).isEqualTo(4);
         assertThat(reconcileAndGetCount(US))
@@ -164,12 +174,14 @@ class AutoscalerTest {
         store.change(change -> {
             change.record(entry(EventType.CLUSTER_DECLARED));
             RegionId ap = change.put(region("ap", "a")).id();
-            Application shop = change.workloads().application(SHOP).orElseThrow();
+            Application shop =
+                    change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
             Map<RegionId, ApplicationSettings.RegionSettings> regions =
                     new HashMap<>(shop.settings().regions());
             regions.put(ap, Objects.requireNonNull(regions.get(EU)));
-            change.workloads()
-                    .put(new Application(
+            change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
                             SHOP,
                             new ApplicationSettings(regions, RolloutPlan.DEFAULT, Duration.ofSeconds(5)),
                             shop.version()));
@@ -181,7 +193,7 @@ class AutoscalerTest {
                             .balancing(Balancing.DEFAULT.with(order))
                             .build(),
                     cluster.version()));
-            return change.put(evacuation("us", 1));
+            return change.put(RegionResources.EVACUATION, evacuation("us", 1));
         });
         assertThat(reconcileAndGetCount(EU)).isEqualTo(6);
     }

@@ -8,19 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.GatewayTrafficApi;
 import dev.holdfast.api.NodeTrafficView;
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
 import dev.holdfast.model.deployment.Artifact;
-import dev.holdfast.model.deployment.Deployment;
-import dev.holdfast.model.deployment.DeploymentState;
-import dev.holdfast.model.deployment.Host;
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.Release;
-import dev.holdfast.model.deployment.Resources;
-import dev.holdfast.model.deployment.Rollout;
-import dev.holdfast.model.deployment.RolloutPlan;
-import dev.holdfast.model.deployment.Scaling;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.EventType;
@@ -39,6 +28,19 @@ import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.load.ResponseRate;
 import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.DeploymentState;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.Resources;
+import dev.holdfast.region.model.deployment.Rollout;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import dev.holdfast.region.model.deployment.Scaling;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -113,8 +115,9 @@ class WorkloadReconcilerTest {
             change.put(region("north", "a"));
             change.put(cluster("shop"));
             IntStream.rangeClosed(1, 2)
-                    .forEach(i -> change.workloads()
-                            .put(new Host(
+                    .forEach(i -> change.put(
+                            RegionResources.HOST,
+                            new Host(
                                     new HostId("host-" + i),
                                     NORTH,
                                     new ZoneId("a"),
@@ -123,8 +126,9 @@ class WorkloadReconcilerTest {
                                     20_000,
                                     10,
                                     Revision.NONE)));
-            return change.workloads()
-                    .put(new Application(
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
                             SHOP,
                             new ApplicationSettings(
                                     Map.of(
@@ -139,8 +143,9 @@ class WorkloadReconcilerTest {
     private void deploy(long number) {
         store.change(change -> {
             change.record(entry(EventType.DEPLOYMENT_STARTED));
-            return change.workloads()
-                    .put(new Deployment(
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    new Deployment(
                             SHOP,
                             number,
                             new Release(
@@ -197,11 +202,11 @@ class WorkloadReconcilerTest {
     }
 
     private List<Instance> instances() {
-        return store.read(view -> view.workloads().instancesOf(SHOP));
+        return store.read(view -> Workloads.instancesOf(view, SHOP));
     }
 
     private Deployment newest() {
-        return store.<Optional<Deployment>>read(view -> view.workloads().latestDeployment(SHOP))
+        return store.<Optional<Deployment>>read(view -> Workloads.latestDeployment(view, SHOP))
                 .orElseThrow();
     }
 
@@ -279,7 +284,7 @@ class WorkloadReconcilerTest {
         agents.makeUnreachable(agent(1));
         store.change(change -> {
             change.record(entry(EventType.NODE_BECAME_UNHEALTHY));
-            change.workloads().instancesOf(SHOP).stream()
+            Workloads.instancesOf(change, SHOP).stream()
                     .filter(instance -> instance.host().equals(new HostId("host-1")))
                     .forEach(instance ->
                             change.put(unhealthy(change.health(instance.node()).orElseThrow())));
@@ -314,9 +319,11 @@ class WorkloadReconcilerTest {
                 new Scaling(2, 8, Optional.of(100), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
         store.change(change -> {
             change.record(entry(EventType.APPLICATION_DECLARED));
-            Application before = change.workloads().application(SHOP).orElseThrow();
-            return change.workloads()
-                    .put(new Application(
+            Application before =
+                    change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
                             SHOP,
                             new ApplicationSettings(
                                     Map.of(
@@ -353,11 +360,12 @@ class WorkloadReconcilerTest {
         deploy(2);
         store.change(change -> {
             change.record(entry(EventType.DEPLOYMENT_FAILED));
-            Deployment second = change.workloads().latestDeployment(SHOP).orElseThrow();
+            Deployment second = Workloads.latestDeployment(change, SHOP).orElseThrow();
             Rollout rolledBack = Rollout.waiting(Optional.of(1L), change.now())
                     .transitionTo(Rollout.Phase.ROLLED_BACK, change.now());
-            return change.workloads()
-                    .put(second.with(Map.of(new RegionId("south"), rolledBack))
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    second.with(Map.of(new RegionId("south"), rolledBack))
                             .transitionTo(DeploymentState.FAILED, Optional.of("simulated failure"), change.now()));
         });
 
@@ -371,7 +379,7 @@ class WorkloadReconcilerTest {
         runTicks(10);
         store.change(change -> {
             change.record(entry(EventType.APPLICATION_DELETED));
-            change.workloads().delete(SHOP);
+            change.delete(RegionResources.APPLICATION, SHOP);
             return true;
         });
 

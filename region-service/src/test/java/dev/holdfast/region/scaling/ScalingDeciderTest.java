@@ -2,7 +2,7 @@ package dev.holdfast.region.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.deployment.Scaling;
+import dev.holdfast.region.model.deployment.Scaling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.api.host.HostApi;
-import dev.holdfast.model.deployment.Deployment;
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.deployment.Instance;
-import dev.holdfast.model.deployment.PodSet;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
@@ -17,6 +14,11 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.lease.LeasedReconciler;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -150,12 +152,13 @@ class WorkloadApiTest extends ApiTest {
         declareAll();
         store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
-            return change.workloads()
-                    .put(new PodSet(new ClusterId("shop"), new RegionId("eu"), 1, 2, Set.of(), Revision.NONE));
+            return change.put(
+                    RegionResources.POD_SET,
+                    new PodSet(new ClusterId("shop"), new RegionId("eu"), 1, 2, Set.of(), Revision.NONE));
         });
         expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
         Deployment started = store.<Optional<Deployment>>read(
-                        view -> view.workloads().latestDeployment(new ClusterId("shop")))
+                        view -> Workloads.latestDeployment(view, new ClusterId("shop")))
                 .orElseThrow();
         assertThat(started.regions().values())
                 .singleElement()
@@ -167,23 +170,25 @@ class WorkloadApiTest extends ApiTest {
         expectSuccess(put("/api/v1/hosts/box", HOST));
         Instance stored = store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
-            return change.workloads().put(INSTANCE);
+            return Workloads.putInstances(change, List.of(INSTANCE)).getFirst();
         });
         expectProblem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
         Instance stopping = store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "ended"));
-            return change.workloads().put(stored.transitionTo(Instance.State.STOPPING, change.now()));
+            return Workloads.putInstances(change, List.of(stored.transitionTo(Instance.State.STOPPING, change.now())))
+                    .getFirst();
         });
         expectProblem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
         expectProblem(delete("/api/v1/hosts/box?force=true"), 422, "validation-failed", "reason");
         // If no other host had capacity, the instance was never replaced and is still RUNNING.
         store.change(change -> {
             change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "running again"));
-            return change.workloads().put(stopping.transitionTo(Instance.State.RUNNING, change.now()));
+            return Workloads.putInstances(change, List.of(stopping.transitionTo(Instance.State.RUNNING, change.now())))
+                    .getFirst();
         });
         expectSuccess(delete("/api/v1/hosts/box?force=true&reason=gone"));
         assertThat(lastEvent().entry().message()).isEqualTo("Host box was deleted: gone");
-        assertThat(store.<List<Instance>>read(view -> view.workloads().instances()))
+        assertThat(store.<List<Instance>>read(view -> view.resources(RegionResources.INSTANCE)))
                 .isEmpty();
     }
 
@@ -228,7 +233,7 @@ class WorkloadApiTest extends ApiTest {
             expectProblem(call(HttpMethod.GET, output), 404, "node-not-found", null);
             store.change(change -> {
                 change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
-                return change.workloads().put(INSTANCE);
+                return Workloads.putInstances(change, List.of(INSTANCE)).getFirst();
             });
             assertThat(get(output)).bodyJson().isLenientlyEqualTo("[\"lines=7\", \"box\"]");
             expectProblem(call(HttpMethod.GET, output.replace("7", "0")), 422, "validation-failed", "lines");

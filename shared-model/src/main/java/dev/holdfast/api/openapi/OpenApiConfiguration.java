@@ -1,15 +1,12 @@
 package dev.holdfast.api.openapi;
 
-import dev.holdfast.model.deployment.DeploymentId;
 import dev.holdfast.model.deployment.HostId;
-import dev.holdfast.model.evacuation.EvacuationId;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.DnsLabel;
 import dev.holdfast.model.topology.Endpoint;
@@ -24,7 +21,7 @@ import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.Stream;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
@@ -43,25 +40,11 @@ public class OpenApiConfiguration {
 
     static {
         SpringDocUtils schemas = SpringDocUtils.getConfig();
-        for (Class<?> id : List.of(
-                RegionId.class,
-                ZoneId.class,
-                ClusterId.class,
-                NodeId.class,
-                ObserverId.class,
-                HostId.class,
-                DeploymentId.class,
-                EvacuationId.class)) {
-            schemas.replaceWithSchema(
-                    id, new StringSchema().pattern(DnsLabel.PATTERN).example("shop-1"));
-            // Otherwise a @ParameterObject lists the query parameter "node" as "node.value".
-            schemas.addSimpleTypesForParameterObject(id);
-        }
+        Stream.of(RegionId.class, ZoneId.class, ClusterId.class, NodeId.class, ObserverId.class, HostId.class)
+                .forEach(id -> registerId(id, "shop-1"));
         schemas.replaceWithSchema(
                 RoutingControlId.class,
                 new StringSchema().pattern(RoutingControlId.PATTERN).example("eu/shop"));
-        schemas.replaceWithSchema(
-                SafetyRuleId.class, new StringSchema().pattern(DnsLabel.PATTERN).example("two-regions"));
         schemas.replaceWithSchema(Lsn.class, new StringSchema().example("16/B374D848"));
         schemas.replaceWithSchema(OperationId.class, new StringSchema().format("uuid"));
         schemas.replaceWithSchema(Endpoint.class, new StringSchema().example("10.0.0.7:8080"));
@@ -69,6 +52,15 @@ public class OpenApiConfiguration {
         schemas.replaceWithSchema(Duration.class, new StringSchema().example("500ms"));
         schemas.replaceWithSchema(
                 Revision.class, new IntegerSchema().format("int64").example(42));
+    }
+
+    /** Documents an ID type as a DNS label. A service calls this for its own types in a static initializer. */
+    public static void registerId(Class<?> id, String example) {
+        // Without the second call, a @ParameterObject lists the query parameter "node" as "node.value".
+        SpringDocUtils.getConfig()
+                .replaceWithSchema(
+                        id, new StringSchema().pattern(DnsLabel.PATTERN).example(example))
+                .addSimpleTypesForParameterObject(id);
     }
 
     @Bean

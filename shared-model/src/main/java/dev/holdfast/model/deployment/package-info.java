@@ -1,4 +1,4 @@
-/** Applications that run on the nodes of a cluster, and the deployment of their releases. */
+/** The parts of a deployment that region-service and host agents exchange. */
 @NullMarked
 package dev.holdfast.model.deployment;
 

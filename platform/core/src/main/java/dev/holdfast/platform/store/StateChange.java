@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store;
 
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.ObserverId;
@@ -11,8 +10,6 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.SafetyRule;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -38,14 +35,14 @@ public interface StateChange extends StateView {
 
     Region put(Region region);
 
-    /** Deletes the region and its routing controls, if it exists. The region must have no nodes. */
+    /** Deletes the region, if it exists, with its routing controls and resources. The region must have no nodes. */
     void delete(RegionId region);
 
     Cluster put(Cluster cluster);
 
     /**
-     * Deletes the cluster with its nodes, their health and opinions, and its primary, spare, traffic and routing
-     * control state.
+     * Deletes the cluster with its nodes, their health and opinions, its resources, and its primary, spare,
+     * traffic and routing control state.
      */
     void delete(ClusterId cluster);
 
@@ -83,16 +80,11 @@ public interface StateChange extends StateView {
      */
     RoutingControl put(RoutingControl control);
 
-    SafetyRule put(SafetyRule rule);
+    /** Stores the resource. Its owners must exist. */
+    <T> T put(ResourceType<T> type, T resource);
 
-    /** Deletes the rule, if it exists. */
-    void delete(SafetyRuleId rule);
-
-    /** Stores the evacuation. Its region must exist; deleting the region deletes the evacuation. */
-    Evacuation put(Evacuation evacuation);
-
-    @Override
-    WorkloadChange workloads();
+    /** Deletes the resource with these key parts, if it exists, and the resources that it owns. */
+    void delete(ResourceType<?> type, Object... key);
 
     /**
      * Stores the operation. A cluster can have at most one active operation, and each operation needs its own event and

@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store;
 
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -15,7 +14,6 @@ import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
@@ -84,14 +82,16 @@ public interface StateView {
     /** Returns the routing controls that have ever been set. All other controls are on. */
     List<RoutingControl> routingControls();
 
-    /** Returns the user-declared safety rules. */
-    List<SafetyRule> safetyRules();
+    /** Returns the resource with these key parts, if it exists. */
+    <T> Optional<T> resource(ResourceType<T> type, Object... key);
 
-    /** Returns the evacuations of all regions, most recently changed first. */
-    List<Evacuation> evacuations();
+    /** Returns the resources that the query selects, ordered by key. */
+    <T> List<T> resources(ResourceType<T> type, ResourceQuery query);
 
-    /** Returns the view of applications and their placement. */
-    WorkloadView workloads();
+    /** Returns all resources of the type, ordered by key. */
+    default <T> List<T> resources(ResourceType<T> type) {
+        return resources(type, ResourceQuery.ALL);
+    }
 
     List<Observer> observers();
 

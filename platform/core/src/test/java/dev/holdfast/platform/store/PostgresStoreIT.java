@@ -24,7 +24,7 @@ class PostgresStoreIT extends ClusterStateStoreContract {
     @Override
     protected StoreComponents resetStore() {
         execute("TRUNCATE region, zone, cluster, cluster_primary, cluster_spares, cluster_traffic, routing_control,"
-                + " safety_rule, evacuation, host, application, scale, deployment, instance, node, node_health,"
+                + " resource, node, node_health,"
                 + " node_heartbeat, observer, observer_isolation, opinion, observation, operation, lease,"
                 + " idempotency_key, journal_cursor");
         return new StoreComponents(

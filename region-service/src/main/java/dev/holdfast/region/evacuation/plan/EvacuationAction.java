@@ -1,7 +1,7 @@
 package dev.holdfast.region.evacuation.plan;
 
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.Evacuation.Phase;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.Evacuation.Phase;
 import java.time.Instant;
 import java.util.Optional;
 

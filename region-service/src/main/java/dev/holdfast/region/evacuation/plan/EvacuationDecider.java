@@ -1,12 +1,12 @@
 package dev.holdfast.region.evacuation.plan;
 
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.Evacuation.Cause;
-import dev.holdfast.model.evacuation.Evacuation.Phase;
-import dev.holdfast.model.evacuation.EvacuationPlan;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.region.load.ResponseRate;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.Evacuation.Cause;
+import dev.holdfast.region.model.evacuation.Evacuation.Phase;
+import dev.holdfast.region.model.evacuation.EvacuationPlan;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,16 @@
 package dev.holdfast.region.evacuation.plan;
 
-import dev.holdfast.model.deployment.Application;
-import dev.holdfast.model.deployment.ApplicationSettings;
-import dev.holdfast.model.deployment.Scale;
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.model.deployment.Application;
+import dev.holdfast.region.model.deployment.ApplicationSettings;
+import dev.holdfast.region.model.deployment.Scale;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.scaling.ScalingDecider;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +33,7 @@ public final class EvacuationReadiness {
      * moves next. Sorted by ID.
      */
     public static List<ClusterId> unreadyApplications(Evacuation evacuation, ClusterState state, StateView view) {
-        return view.workloads().applications().stream()
+        return view.resources(RegionResources.APPLICATION).stream()
                 .filter(application -> Optional.ofNullable(state.clusters().get(application.cluster()))
                         .filter(clusterSnapshot -> hasNodesIn(evacuation.region(), clusterSnapshot))
                         .filter(clusterSnapshot -> isUnready(application, clusterSnapshot, evacuation, view))
@@ -49,7 +51,7 @@ public final class EvacuationReadiness {
             ClusterState.ClusterSnapshot clusterSnapshot,
             Evacuation evacuation,
             StateView view) {
-        List<Scale> scales = view.workloads().scalesOf(application.cluster());
+        List<Scale> scales = Workloads.scalesOf(view, application.cluster());
         ApplicationSettings desired = application.settings().withScales(scales);
         Instant settled = view.now().minus(SCALING_SETTLE_TIME);
         return desired.regions().entrySet().stream()

@@ -1,8 +1,8 @@
 package dev.holdfast.region.evacuation.plan;
 
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Instant;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.holdfast.region.evacuation.plan;
 
-import dev.holdfast.model.evacuation.EvacuationImpact;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.load.RegionLoads;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,16 +2,16 @@ package dev.holdfast.region.evacuation.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.Evacuation.Phase;
-import dev.holdfast.model.evacuation.EvacuationImpact;
-import dev.holdfast.model.evacuation.EvacuationPlan;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.load.RegionLoads;
 import dev.holdfast.region.load.ResponseRate;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.Evacuation.Phase;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
+import dev.holdfast.region.model.evacuation.EvacuationPlan;
 import dev.holdfast.region.safety.ControlSetting;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.holdfast.simulation.region;
 
-import dev.holdfast.model.deployment.Scaling;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.deployment.Scaling;
 import dev.holdfast.region.rollout.Replica;
 import dev.holdfast.region.scaling.ScalingDecider;
 import dev.holdfast.region.scaling.ScalingInputs;

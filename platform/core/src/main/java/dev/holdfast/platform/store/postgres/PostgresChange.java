@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.ObserverId;
@@ -12,8 +11,6 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.SafetyRule;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -25,10 +22,10 @@ import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoreUnavailableException;
-import dev.holdfast.platform.store.WorkloadChange;
 import java.sql.ResultSet;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -279,8 +276,7 @@ final class PostgresChange extends PostgresView implements StateChange {
 
     @Override
     public RoutingControl put(RoutingControl control) {
-        requireVersion(
-                "routing control " + control.id(), versionIn("routing_control", control.id()), control.version());
+        requireVersion("routing control " + control.id(), versionOf(control), control.version());
         checkDeadline();
         RoutingControl next = control.withVersion(latest);
         tables.jdbc()
@@ -298,86 +294,32 @@ final class PostgresChange extends PostgresView implements StateChange {
         return next;
     }
 
-    @Override
-    public SafetyRule put(SafetyRule rule) {
-        requireVersion("safety rule " + rule.id(), versionIn("safety_rule", rule.id()), rule.version());
-        checkDeadline();
-        SafetyRule next = rule.withVersion(latest);
-        tables.jdbc()
-                .sql("""
-                    INSERT INTO safety_rule (id, rule, version) VALUES (:id, CAST(:rule AS jsonb), :version)
-                    ON CONFLICT (id) DO UPDATE SET rule = excluded.rule, version = excluded.version\
-                    """)
-                .param("id", next.id().value())
-                .param("rule", ColumnCodec.write(next))
-                .param("version", next.version().value())
-                .update();
-        return next;
-    }
-
-    @Override
-    public Evacuation put(Evacuation evacuation) {
-        Optional<Revision> stored = tables.jdbc()
-                .sql("SELECT version FROM evacuation WHERE region_id = :region AND number = :number")
-                .param("region", evacuation.region().value())
-                .param("number", evacuation.number())
-                .query(Long.class)
-                .optional()
-                .map(Revision::new);
-        requireVersion("evacuation " + evacuation.id(), stored, evacuation.version());
-        checkDeadline();
-        Evacuation next = evacuation.withVersion(latest);
-        tables.jdbc()
-                .sql("""
-                    INSERT INTO evacuation (region_id, number, evacuation, version)
-                    VALUES (:region, :number, CAST(:evacuation AS jsonb), :version)
-                    ON CONFLICT (region_id, number) DO UPDATE SET evacuation = excluded.evacuation,
-                        version = excluded.version\
-                    """)
-                .param("region", next.region().value())
-                .param("number", next.number())
-                .param("evacuation", ColumnCodec.write(next))
-                .param("version", next.version().value())
-                .update();
-        return next;
-    }
-
-    /**
-     * Returns the stored version of a row.
-     *
-     * @param id its string form is the primary key
-     */
-    private Optional<Revision> versionIn(String table, Object id) {
+    private Optional<Revision> versionOf(RoutingControl control) {
         return tables.jdbc()
-                .sql("SELECT version FROM " + table + " WHERE id = :id")
-                .param("id", id.toString())
+                .sql("SELECT version FROM routing_control WHERE id = :id")
+                .param("id", control.id().value())
                 .query(Long.class)
                 .optional()
                 .map(Revision::new);
     }
 
     @Override
-    public void delete(SafetyRuleId rule) {
-        requireRecorded();
-        delete("DELETE FROM safety_rule WHERE id = :id", rule.value());
+    public <T> T put(ResourceType<T> type, T resource) {
+        ResourceType.Id id = type.idOf(resource);
+        Optional<Revision> stored = Optional.ofNullable(
+                        tables.entities().find(ResourceRow.class, ResourceRow.Key.of(id)))
+                .map(row -> new Revision(row.version));
+        requireVersion(id.toString(), stored, type.version().apply(resource));
+        T next = type.withVersion().apply(resource, latest);
+        write(stored.isPresent(), new ResourceRow(type, next));
+        return next;
     }
 
     @Override
-    public WorkloadChange workloads() {
-        return new PostgresWorkloadChange(tables.jdbc(), new PostgresWorkloadChange.WriteValidator() {
-            @Override
-            public Revision nextVersion(String resource, Optional<Revision> stored, Revision given) {
-                requireVersion(resource, stored, given);
-                checkDeadline();
-                return latest;
-            }
-
-            @Override
-            public void requireDeletable() {
-                requireRecorded();
-                checkDeadline();
-            }
-        });
+    public void delete(ResourceType<?> type, Object... key) {
+        requireRecorded();
+        checkDeadline();
+        tables.resources().deleteByKey(type.kind(), type.id(key).key());
     }
 
     @Override

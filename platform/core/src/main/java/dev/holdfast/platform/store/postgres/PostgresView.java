@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -14,7 +13,6 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -23,8 +21,9 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
+import dev.holdfast.platform.store.ResourceQuery;
+import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.platform.store.WorkloadView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -218,24 +217,19 @@ class PostgresView implements StateView {
     }
 
     @Override
-    public List<SafetyRule> safetyRules() {
-        return tables.jdbc()
-                .sql("SELECT rule FROM safety_rule ORDER BY id")
-                .query((row, number) -> ColumnCodec.read(row.getString("rule"), SafetyRule.class))
-                .list();
+    public <T> Optional<T> resource(ResourceType<T> type, Object... key) {
+        return find(ResourceRow.class, ResourceRow.Key.of(type.id(key))).map(row -> row.toResource(type));
     }
 
     @Override
-    public List<Evacuation> evacuations() {
-        return tables.jdbc()
-                .sql("SELECT evacuation FROM evacuation ORDER BY version DESC")
-                .query((row, number) -> ColumnCodec.read(row.getString("evacuation"), Evacuation.class))
-                .list();
-    }
-
-    @Override
-    public WorkloadView workloads() {
-        return new PostgresWorkloadView(tables.jdbc());
+    public <T> List<T> resources(ResourceType<T> type, ResourceQuery query) {
+        Sort order = Sort.by(query.descending() ? Sort.Direction.DESC : Sort.Direction.ASC, "id.name");
+        return tables
+                .resources()
+                .findRange(type.kind(), query.from(), query.to(), order, Limit.of(query.limit()))
+                .stream()
+                .map(row -> row.toResource(type))
+                .toList();
     }
 
     @Override

@@ -17,4 +17,5 @@ record StoreTables(
         OperationRepository operations,
         ClusterPrimaryRepository primaries,
         ClusterSparesRepository spares,
-        ClusterTrafficRepository traffic) {}
+        ClusterTrafficRepository traffic,
+        ResourceRepository resources) {}

@@ -1,8 +1,6 @@
 package dev.holdfast.platform.store.memory;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.deployment.Host;
-import dev.holdfast.model.evacuation.Evacuation;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
@@ -16,8 +14,6 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.SafetyRule;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -28,9 +24,9 @@ import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
+import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.WorkloadChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -38,6 +34,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.MDC;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -82,12 +79,9 @@ final class MemoryChange extends MemoryView implements StateChange {
         boolean inUse =
                 tables().nodes.values().stream().anyMatch(node -> node.region().equals(region));
         require(!inUse, "region " + region + " still has nodes");
-        require(
-                tables().workloads.hosts.values().stream()
-                        .noneMatch(host -> host.region().equals(region)),
-                "region " + region + " still has hosts");
+
         tables().routingControls.keySet().removeIf(control -> control.region().equals(region));
-        tables().evacuations.values().removeIf(evacuation -> evacuation.region().equals(region));
+        deleteResources(resource -> resource.region().equals(Optional.of(region)));
         tables().regions.remove(region);
     }
 
@@ -107,7 +101,7 @@ final class MemoryChange extends MemoryView implements StateChange {
         tables().spares.remove(cluster);
         tables().traffic.remove(cluster);
         tables().routingControls.keySet().removeIf(control -> control.cluster().equals(Optional.of(cluster)));
-        tables().workloads.deleteApplication(cluster);
+        deleteResources(resource -> resource.cluster().equals(Optional.of(cluster)));
         tables().clusters.remove(cluster);
     }
 
@@ -234,61 +228,40 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
-    public SafetyRule put(SafetyRule rule) {
-        requireVersion(
-                "safety rule " + rule.id(),
-                Optional.ofNullable(tables().safetyRules.get(rule.id())).map(SafetyRule::version),
-                rule.version());
-        SafetyRule stored = rule.withVersion(revision());
-        tables().safetyRules.put(stored.id(), stored);
-        return stored;
+    public <T> T put(ResourceType<T> type, T resource) {
+        ResourceType.Id id = type.idOf(resource);
+        Optional<T> before = resource(type, type.key().apply(resource).toArray());
+        requireVersion(id.toString(), before.map(type.version()), type.version().apply(resource));
+        T next = type.withVersion().apply(resource, revision());
+        Tables.Resource stored = new Tables.Resource(
+                JSON.readValue(JSON.writeValueAsString(next), type.javaType()),
+                type.cluster().apply(next),
+                type.region().apply(next),
+                type.parent().apply(next));
+        require(
+                stored.cluster().stream().allMatch(tables().clusters::containsKey)
+                        && stored.region().stream().allMatch(tables().regions::containsKey)
+                        && stored.parent().stream().allMatch(tables().resources::containsKey),
+                "an owner of " + id + " does not exist");
+        tables().resources.put(id, stored);
+        return next;
     }
 
     @Override
-    public void delete(SafetyRuleId rule) {
+    public void delete(ResourceType<?> type, Object... key) {
         requireRecorded();
-        tables().safetyRules.remove(rule);
+        deleteResource(type.id(key));
     }
 
-    @Override
-    public Evacuation put(Evacuation evacuation) {
-        requireVersion(
-                "evacuation " + evacuation.id(),
-                Optional.ofNullable(tables().evacuations.get(evacuation.id())).map(Evacuation::version),
-                evacuation.version());
-        require(region(evacuation.region()).isPresent(), "region " + evacuation.region() + " does not exist");
-        Evacuation stored = evacuation.withVersion(revision());
-        tables().evacuations.put(stored.id(), stored);
-        return stored;
+    private void deleteResource(ResourceType.Id id) {
+        tables().resources.remove(id);
+        deleteResources(child -> child.parent().equals(Optional.of(id)));
     }
 
-    @Override
-    public WorkloadChange workloads() {
-        return new MemoryWorkloads(tables().workloads, new MemoryWorkloads.WriteValidator() {
-            @Override
-            public Revision nextVersion(String resource, Optional<Revision> stored, Revision given) {
-                requireVersion(resource, stored, given);
-                return revision();
-            }
-
-            @Override
-            public void requireRecorded() {
-                MemoryChange.this.requireRecorded();
-            }
-
-            @Override
-            public void require(boolean condition, String message) {
-                MemoryChange.require(condition, message);
-            }
-
-            @Override
-            public boolean hasRegion(Host host) {
-                return region(host.region()).isPresent();
-            }
-
-            @Override
-            public boolean hasCluster(ClusterId cluster) {
-                return cluster(cluster).isPresent();
+    private void deleteResources(Predicate<Tables.Resource> condition) {
+        Map.copyOf(tables().resources).forEach((id, resource) -> {
+            if (condition.test(resource)) {
+                deleteResource(id);
             }
         });
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.platform.store.memory;
 
-import dev.holdfast.model.evacuation.Evacuation;
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -15,7 +16,6 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
-import dev.holdfast.model.routing.SafetyRule;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -24,8 +24,9 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
+import dev.holdfast.platform.store.ResourceQuery;
+import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.platform.store.WorkloadView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -175,20 +176,22 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
-    public List<SafetyRule> safetyRules() {
-        return List.copyOf(tables().safetyRules.values());
+    public <T> Optional<T> resource(ResourceType<T> type, Object... key) {
+        return Optional.ofNullable(tables().resources.get(type.id(key)))
+                .map(stored -> type.javaType().cast(stored.value()));
     }
 
     @Override
-    public List<Evacuation> evacuations() {
-        return tables().evacuations.values().stream()
-                .sorted(Comparator.comparing(Evacuation::version).reversed())
+    public <T> List<T> resources(ResourceType<T> type, ResourceQuery query) {
+        Comparator<String> order = query.descending() ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        return tables().resources.keySet().stream()
+                .filter(id -> id.kind().equals(type.kind()))
+                .filter(id -> id.key().compareTo(query.from()) >= 0 && id.key().compareTo(query.to()) < 0)
+                .sorted(Comparator.comparing(ResourceType.Id::key, order))
+                .limit(query.limit())
+                .map(id -> type.javaType()
+                        .cast(requireNonNull(tables().resources.get(id)).value()))
                 .toList();
-    }
-
-    @Override
-    public WorkloadView workloads() {
-        return new MemoryWorkloads(tables().workloads, new MemoryWorkloads.ReadOnlyValidator());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.holdfast.platform.store.memory;
 
-import dev.holdfast.model.evacuation.Evacuation;
-import dev.holdfast.model.evacuation.EvacuationId;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
@@ -15,8 +13,6 @@ import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.routing.SafetyRule;
-import dev.holdfast.model.routing.SafetyRuleId;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
@@ -26,6 +22,7 @@ import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.ResourceType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,9 +46,7 @@ final class Tables {
     final NavigableMap<ClusterId, ClusterTraffic> traffic = new TreeMap<>();
     Optional<GlobalPause> globalPause = Optional.empty();
     final NavigableMap<RoutingControlId, RoutingControl> routingControls = new TreeMap<>();
-    final NavigableMap<SafetyRuleId, SafetyRule> safetyRules = new TreeMap<>();
-    final NavigableMap<EvacuationId, Evacuation> evacuations = new TreeMap<>();
-    MemoryWorkloads.Tables workloads = new MemoryWorkloads.Tables();
+    final Map<ResourceType.Id, Resource> resources = new HashMap<>();
     final NavigableMap<ObserverId, Observer> observers = new TreeMap<>();
     final Map<NodeId, Instant> heartbeats = new HashMap<>();
     final NavigableMap<OpinionKey, NodeOpinion> opinions = new TreeMap<>();
@@ -73,6 +68,9 @@ final class Tables {
         }
     }
 
+    record Resource(
+            Object value, Optional<ClusterId> cluster, Optional<RegionId> region, Optional<ResourceType.Id> parent) {}
+
     record Observation(NodeOpinion opinion, Instant recordedAt) {}
 
     record IdempotencyKey(String service, String key) {}
@@ -89,9 +87,7 @@ final class Tables {
         copy.traffic.putAll(traffic);
         copy.globalPause = globalPause;
         copy.routingControls.putAll(routingControls);
-        copy.safetyRules.putAll(safetyRules);
-        copy.evacuations.putAll(evacuations);
-        copy.workloads = workloads.copy();
+        copy.resources.putAll(resources);
         copy.observers.putAll(observers);
         copy.heartbeats.putAll(heartbeats);
         copy.opinions.putAll(opinions);

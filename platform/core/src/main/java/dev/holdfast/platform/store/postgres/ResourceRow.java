@@ -1,0 +1,68 @@
+package dev.holdfast.platform.store.postgres;
+
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.store.ResourceType;
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.EmbeddedId;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Table;
+import java.util.Optional;
+import org.hibernate.annotations.ColumnTransformer;
+import org.jspecify.annotations.Nullable;
+
+@Entity
+@Table(name = "resource")
+class ResourceRow {
+
+    @EmbeddedId
+    Key id;
+
+    @Column(name = "cluster_id")
+    @Nullable
+    String cluster;
+
+    @Column(name = "region_id")
+    @Nullable
+    String region;
+
+    @Column(name = "parent_kind")
+    @Nullable
+    String parentKind;
+
+    @Column(name = "parent_key")
+    @Nullable
+    String parentKey;
+
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    String document;
+
+    long version;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate fills the fields.
+    ResourceRow() {}
+
+    <T> ResourceRow(ResourceType<T> type, T value) {
+        Optional<ResourceType.Id> parent = type.parent().apply(value);
+        this.id = Key.of(type.idOf(value));
+        this.cluster = type.cluster().apply(value).map(ClusterId::value).orElse(null);
+        this.region = type.region().apply(value).map(RegionId::value).orElse(null);
+        this.parentKind = parent.map(ResourceType.Id::kind).orElse(null);
+        this.parentKey = parent.map(ResourceType.Id::key).orElse(null);
+        this.document = ColumnCodec.write(value);
+        this.version = type.version().apply(value).value();
+    }
+
+    <T> T toResource(ResourceType<T> type) {
+        return ColumnCodec.read(document, type.javaType());
+    }
+
+    @Embeddable
+    record Key(String kind, @Column(name = "key") String name) {
+
+        static Key of(ResourceType.Id id) {
+            return new Key(id.kind(), id.key());
+        }
+    }
+}

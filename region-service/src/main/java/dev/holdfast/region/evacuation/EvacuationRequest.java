@@ -1,0 +1,28 @@
+package dev.holdfast.region.evacuation;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.region.model.evacuation.EvacuationPlan;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * A request to evacuate a region.
+ *
+ * @param plan omitted fields are taken from {@link EvacuationPlan#DEFAULT}
+ * @param reason recorded in the journal
+ */
+public record EvacuationRequest(
+        Optional<@Valid EvacuationPlan> plan,
+        Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+                reason) {
+
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+    public EvacuationRequest {
+        plan = requireNonNullElse(plan, Optional.empty());
+        reason = requireNonNullElse(reason, Optional.empty());
+    }
+}

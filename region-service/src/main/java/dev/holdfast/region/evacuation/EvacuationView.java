@@ -1,0 +1,56 @@
+package dev.holdfast.region.evacuation;
+
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.evacuation.EvacuationId;
+import dev.holdfast.region.model.evacuation.EvacuationImpact;
+import dev.holdfast.region.model.evacuation.EvacuationPlan;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The API representation of an evacuation.
+ *
+ * @param moved the percentage of the region's traffic that is currently routed elsewhere
+ * @param status the progress, what the evacuation is waiting for, or why it ended
+ * @param impact the impact as assessed when the evacuation started
+ */
+public record EvacuationView(
+        EvacuationId id,
+        RegionId region,
+        Evacuation.Cause cause,
+        Evacuation.Phase phase,
+        int moved,
+        boolean paused,
+        String status,
+        Instant since,
+        Optional<Instant> healthySince,
+        EvacuationImpact impact,
+        EvacuationPlan plan,
+        String startedBy,
+        Optional<String> reason,
+        Instant startedAt,
+        Optional<Instant> endedAt,
+        Revision version) {
+
+    public static EvacuationView of(Evacuation evacuation) {
+        return new EvacuationView(
+                evacuation.id(),
+                evacuation.region(),
+                evacuation.cause(),
+                evacuation.phase(),
+                evacuation.moved(),
+                evacuation.paused(),
+                evacuation.status(),
+                evacuation.since(),
+                evacuation.healthySince(),
+                evacuation.impact(),
+                evacuation.plan(),
+                evacuation.startedBy(),
+                evacuation.reason(),
+                evacuation.startedAt(),
+                evacuation.endedAt(),
+                evacuation.version());
+    }
+}

@@ -1,0 +1,102 @@
+package dev.holdfast.region.store;
+
+import static dev.holdfast.region.store.RegionResources.DEPLOYMENT;
+import static dev.holdfast.region.store.RegionResources.HOST;
+import static dev.holdfast.region.store.RegionResources.INSTANCE;
+import static dev.holdfast.region.store.RegionResources.POD_SET;
+import static dev.holdfast.region.store.RegionResources.SCALE;
+
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ResourceQuery;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.model.deployment.Deployment;
+import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.model.deployment.Instance;
+import dev.holdfast.region.model.deployment.PodSet;
+import dev.holdfast.region.model.deployment.Scale;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Queries the resources of an application, and enforces the constraints between hosts and instances. */
+public final class Workloads {
+
+    private record HostPort(HostId host, int port) {}
+
+    private Workloads() {}
+
+    /** Returns up to {@code limit} deployments with a number below {@code before}, newest first. */
+    public static List<Deployment> deployments(StateView view, ClusterId application, long before, int limit) {
+        return view.resources(
+                DEPLOYMENT, ResourceQuery.withPrefix(application).lastBefore(limit, application, Math.max(0, before)));
+    }
+
+    public static Optional<Deployment> latestDeployment(StateView view, ClusterId application) {
+        return deployments(view, application, Long.MAX_VALUE, 1).stream().findFirst();
+    }
+
+    /** Returns the instance counts of the application's autoscaled regions, ordered by region. */
+    public static List<Scale> scalesOf(StateView view, ClusterId application) {
+        return view.resources(SCALE, ResourceQuery.withPrefix(application));
+    }
+
+    /** Returns the application's instances, ordered by node ID. */
+    public static List<Instance> instancesOf(StateView view, ClusterId application) {
+        return view.resources(INSTANCE).stream()
+                .filter(instance -> instance.application().equals(application))
+                .toList();
+    }
+
+    /** Returns the application's pod sets, ordered by region and release. */
+    public static List<PodSet> podSetsOf(StateView view, ClusterId application) {
+        return view.resources(POD_SET, ResourceQuery.withPrefix(application));
+    }
+
+    /**
+     * Stores the instances and returns them with their new version.
+     *
+     * @throws IllegalStateException if a host does not exist, or another instance uses the same port of that host
+     */
+    public static List<Instance> putInstances(StateChange change, List<Instance> instances) {
+        if (instances.isEmpty()) {
+            return List.of();
+        }
+        Set<HostId> hosts = change.resources(HOST).stream().map(Host::id).collect(Collectors.toSet());
+        Map<HostPort, NodeId> ports = new HashMap<>();
+        change.resources(INSTANCE)
+                .forEach(stored -> ports.put(new HostPort(stored.host(), stored.port()), stored.node()));
+        for (Instance instance : instances) {
+            if (!hosts.contains(instance.host())) {
+                throw new IllegalStateException(
+                        "host " + instance.host() + " of instance " + instance.node() + " does not exist");
+            }
+            NodeId user = ports.computeIfAbsent(new HostPort(instance.host(), instance.port()), _ -> instance.node());
+            if (!user.equals(instance.node())) {
+                throw new IllegalStateException("port " + instance.port() + " of host " + instance.host()
+                        + " is already used by instance " + user);
+            }
+        }
+        return instances.stream()
+                .map(instance -> change.put(INSTANCE, instance))
+                .toList();
+    }
+
+    /**
+     * Deletes the host, if it exists.
+     *
+     * @throws IllegalStateException if the host has instances
+     */
+    public static void deleteHost(StateChange change, HostId host) {
+        if (change.resources(INSTANCE).stream()
+                .anyMatch(instance -> instance.host().equals(host))) {
+            throw new IllegalStateException("host " + host + " still has instances");
+        }
+        change.delete(HOST, host);
+    }
+}

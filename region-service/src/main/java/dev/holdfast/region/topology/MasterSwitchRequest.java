@@ -1,0 +1,26 @@
+package dev.holdfast.region.topology;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.routing.ControlState;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * A request to set the master switch of a safety rule.
+ *
+ * @param reason recorded in the journal
+ */
+public record MasterSwitchRequest(
+        @NotNull ControlState state,
+        Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+                reason) {
+
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+    public MasterSwitchRequest {
+        reason = requireNonNullElse(reason, Optional.empty());
+    }
+}

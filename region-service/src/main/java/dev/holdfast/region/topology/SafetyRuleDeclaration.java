@@ -1,0 +1,49 @@
+package dev.holdfast.region.topology;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.routing.ControlState;
+import dev.holdfast.model.routing.RoutingControlId;
+import dev.holdfast.region.safety.SafetyRule;
+import dev.holdfast.region.safety.SafetyRuleId;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * The desired state of a safety rule. At least one of {@code atLeast}, {@code masterSwitch} and {@code waitPeriod} must
+ * be set.
+ *
+ * @param id optional; if present, it must match the ID in the path
+ * @param controls the routing controls that the rule covers
+ * @param atLeast the minimum number of controls that must remain on
+ * @param masterSwitch the controls can change only while this switch is ON; default: no switch
+ * @param waitPeriod the minimum time between changes to the controls; default 0s
+ */
+public record SafetyRuleDeclaration(
+        Optional<SafetyRuleId> id,
+        @NotEmpty @Size(max = 100) List<@NotNull RoutingControlId> controls,
+        Optional<@Min(1) Integer> atLeast,
+        Optional<ControlState> masterSwitch,
+        @DurationMin(millis = 0) @DurationMax(days = 7) Duration waitPeriod) {
+
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+    public SafetyRuleDeclaration {
+        id = requireNonNullElse(id, Optional.empty());
+        controls = requireNonNullElse(controls, List.of());
+        atLeast = requireNonNullElse(atLeast, Optional.empty());
+        masterSwitch = requireNonNullElse(masterSwitch, Optional.empty());
+        waitPeriod = requireNonNullElse(waitPeriod, Duration.ZERO);
+    }
+
+    public static SafetyRuleDeclaration of(SafetyRule rule) {
+        return new SafetyRuleDeclaration(
+                Optional.of(rule.id()), rule.controls(), rule.atLeast(), rule.masterSwitch(), rule.waitPeriod());
+    }
+}

@@ -1,0 +1,32 @@
+package dev.holdfast.region.workload;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.region.model.deployment.DeploymentId;
+import dev.holdfast.region.model.deployment.Release;
+import dev.holdfast.region.model.deployment.RolloutPlan;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.Optional;
+
+/**
+ * A request to start a deployment. Either {@code release} or {@code redeploy} must be set.
+ *
+ * @param release a new version
+ * @param redeploy an earlier deployment of the application whose release is deployed again
+ * @param rollout overrides the rollout plan of the application for this deployment
+ */
+public record DeploymentRequest(
+        @NotNull ClusterId application,
+        Optional<@Valid Release> release,
+        Optional<DeploymentId> redeploy,
+        Optional<@Valid RolloutPlan> rollout) {
+
+    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
+    public DeploymentRequest {
+        release = requireNonNullElse(release, Optional.empty());
+        redeploy = requireNonNullElse(redeploy, Optional.empty());
+        rollout = requireNonNullElse(rollout, Optional.empty());
+    }
+}

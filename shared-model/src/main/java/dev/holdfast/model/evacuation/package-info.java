@@ -1,5 +1,0 @@
-/** Region evacuation and failback. */
-@NullMarked
-package dev.holdfast.model.evacuation;
-
-import org.jspecify.annotations.NullMarked;
