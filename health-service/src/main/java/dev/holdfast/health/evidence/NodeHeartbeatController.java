@@ -2,6 +2,7 @@ package dev.holdfast.health.evidence;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.health.observer.LocalObserver;
 import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.ClusterStateStore;
@@ -21,10 +22,12 @@ class NodeHeartbeatController {
 
     private final ClusterStateStore store;
     private final NodeHeartbeats heartbeats;
+    private final LocalObserver observer;
 
-    NodeHeartbeatController(ClusterStateStore store, NodeHeartbeats heartbeats) {
+    NodeHeartbeatController(ClusterStateStore store, NodeHeartbeats heartbeats, LocalObserver observer) {
         this.store = store;
         this.heartbeats = heartbeats;
+        this.observer = observer;
     }
 
     @Operation(
@@ -34,8 +37,11 @@ class NodeHeartbeatController {
     @PutMapping("/api/v1/nodes/{id}/heartbeat")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void recordHeartbeat(@PathVariable NodeId id) {
-        CheckType type = store.read(view -> NodeLookup.healthCheck(view, NodeLookup.requireNode(view, id)))
-                .type();
+        // The local topology can lag, so only the store can reject a heartbeat.
+        CheckType type = observer.checkType(id)
+                .filter(CheckType.HEARTBEAT::equals)
+                .orElseGet(() -> store.read(view -> NodeLookup.healthCheck(view, NodeLookup.requireNode(view, id)))
+                        .type());
         if (type != CheckType.HEARTBEAT) {
             throw new ProblemException(
                     ProblemCode.WRONG_KIND_OF_CLUSTER,

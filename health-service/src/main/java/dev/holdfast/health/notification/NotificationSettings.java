@@ -33,7 +33,7 @@ import org.springframework.validation.annotation.Validated;
 public record NotificationSettings(
         @DefaultValue @Size(max = 20) List<@Valid Webhook> webhooks,
 
-        @DefaultValue("5s") @DurationMin(millis = 100) @DurationMax(minutes = 1)
+        @DefaultValue("5s") @DurationMin(millis = 100) @DurationMax(seconds = 20)
         Duration timeout,
 
         @DefaultValue("1h") @DurationMin(seconds = 1) @DurationMax(days = 7)

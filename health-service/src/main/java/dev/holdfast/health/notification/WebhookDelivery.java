@@ -7,13 +7,13 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
+import io.github.resilience4j.core.IntervalFunction;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +28,8 @@ final class WebhookDelivery {
 
     private static final int BATCH_SIZE = 200;
 
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
-
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofMillis(500), 2, Duration.ofMinutes(1));
 
     private final Webhook webhook;
     private final ClusterStateStore store;
@@ -51,6 +50,12 @@ final class WebhookDelivery {
     private Revision failingRevision = Revision.NONE;
     private long failingSince;
     private int failures;
+
+    /** The state of the store when no event was pending. */
+    private Optional<StoreVersion> caughtUpAt = Optional.empty();
+
+    /** Includes the connection count, because a restored store can have the same revision. */
+    private record StoreVersion(long connectionCount, Revision revision) {}
 
     WebhookDelivery(
             Webhook webhook,
@@ -78,14 +83,18 @@ final class WebhookDelivery {
     }
 
     /**
-     * Delivers pending events until none are left or a delivery fails.
+     * Makes at most one delivery attempt, so that the lease is checked between attempts. Does not query the store if it
+     * is unchanged since all events were delivered.
      *
-     * @param renewLease called before each attempt, so that the lease has to outlast only one attempt
      * @return the delay before the next attempt; zero if more events may be pending, and empty if all were delivered
      * @throws dev.holdfast.platform.store.LeaseLostException if another replica has acquired the lease
      */
-    Optional<Duration> deliver(Supplier<Lease> renewLease) throws InterruptedException {
-        Lease lease = renewLease.get();
+    Optional<Duration> deliver(Lease lease) throws InterruptedException {
+        if (caughtUpAt.isPresent() && caughtUpAt.get().equals(latestVersion())) {
+            return Optional.empty();
+        }
+        caughtUpAt = Optional.empty();
+        long connectionCount = store.connectionCount();
         Revision cursor = loadCursor(lease);
         Optional<List<JournalEvent>> events = store.read(view -> view.eventsAfter(cursor, BATCH_SIZE));
         if (events.isEmpty()) {
@@ -96,24 +105,28 @@ final class WebhookDelivery {
                     cursor,
                     latest);
             aborted.increment();
-            advanceCursor(lease, latest);
+            advanceCursor(lease, cursor, latest);
             return Optional.of(Duration.ZERO);
         }
         Revision processed = cursor;
         for (JournalEvent event : events.get()) {
             if (matchesFilter(event.entry())) {
-                lease = renewLease.get();
                 Optional<Duration> retry = attempt(event);
-                if (retry.isPresent()) {
-                    advanceCursor(lease, processed);
-                    return retry;
-                }
-                advanceCursor(lease, event.revision());
+                advanceCursor(lease, cursor, retry.isPresent() ? processed : event.revision());
+                return Optional.of(retry.orElse(Duration.ZERO));
             }
             processed = event.revision();
         }
-        advanceCursor(lease, processed);
-        return events.get().size() == BATCH_SIZE ? Optional.of(Duration.ZERO) : Optional.empty();
+        advanceCursor(lease, cursor, processed);
+        if (events.get().size() == BATCH_SIZE) {
+            return Optional.of(Duration.ZERO);
+        }
+        caughtUpAt = Optional.of(new StoreVersion(connectionCount, processed));
+        return Optional.empty();
+    }
+
+    private StoreVersion latestVersion() throws InterruptedException {
+        return new StoreVersion(store.connectionCount(), store.awaitChangeAfter(Revision.NONE, Duration.ZERO));
     }
 
     /** A node that has since been deleted has no region. */
@@ -181,19 +194,18 @@ final class WebhookDelivery {
             aborted.increment();
             return Optional.empty();
         }
-        Duration delay = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures - 1, 10));
-        Duration capped = delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF;
+        Duration delay = Duration.ofMillis(BACKOFF.apply(failures));
         log.warn(
                 "webhook {}: delivery of revision {} failed: {}; retrying in {}",
                 webhook.host(),
                 event.revision(),
                 failure.get(),
-                capped);
-        return Optional.of(capped);
+                delay);
+        return Optional.of(delay);
     }
 
-    private void advanceCursor(Lease lease, Revision to) {
-        if (!to.isAfter(store.read(view -> view.cursor(consumerId())))) {
+    private void advanceCursor(Lease lease, Revision from, Revision to) {
+        if (!to.isAfter(from)) {
             return;
         }
         store.change(change -> {

@@ -7,6 +7,7 @@ import dev.holdfast.health.watch.RestoredState;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.CheckType;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -84,7 +85,14 @@ public final class LocalObserver implements SmartLifecycle {
 
     /** Returns whether the node is in this observer's copy of the topology. */
     public boolean isKnownNode(NodeId node) {
-        return current().filter(observer -> observer.isKnownNode(node)).isPresent();
+        return checkType(node).isPresent();
+    }
+
+    /** Returns the type of the node's check in this observer's copy of the topology. */
+    public Optional<CheckType> checkType(NodeId node) {
+        return current()
+                .flatMap(observer -> observer.target(node))
+                .map(target -> target.check().type());
     }
 
     /**

@@ -28,6 +28,7 @@ import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -137,8 +138,8 @@ final class ObserverRuntime implements OpinionListener, Disposable {
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    boolean isKnownNode(NodeId node) {
-        return targets.containsKey(node);
+    Optional<CheckTarget> target(NodeId node) {
+        return Optional.ofNullable(targets.get(node));
     }
 
     /** Checks the node now, even if it is assigned only to other observers. Empty if the node is unknown. */

@@ -18,6 +18,7 @@ import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -56,9 +57,8 @@ public final class OpinionPublisher implements Disposable {
     /** A slower transaction suggests a network delay that may also have affected checks. */
     private static final Duration MAX_STORE_DELAY = Duration.ofSeconds(1);
 
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
-
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofMillis(200), 2, Duration.ofSeconds(2));
 
     private final ObserverId self;
     private final ClusterStateStore store;
@@ -186,17 +186,12 @@ public final class OpinionPublisher implements Disposable {
             upToDate = false;
             // The in-flight transaction may have been committed despite the error.
             reconcileRequested.set(true);
-            schedule(retryDelay());
+            schedule(Duration.ofMillis(BACKOFF.apply(failures)));
         } catch (RuntimeException e) {
             failures++;
             log.error("publishing opinions failed; retrying", e);
-            schedule(retryDelay());
+            schedule(Duration.ofMillis(BACKOFF.apply(failures)));
         }
-    }
-
-    private Duration retryDelay() {
-        Duration delay = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures, 10));
-        return delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF;
     }
 
     private void reconcile() {

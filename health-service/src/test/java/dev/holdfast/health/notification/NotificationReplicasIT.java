@@ -9,6 +9,8 @@ import dev.holdfast.health.notification.NotificationSettings.Webhook;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.Leases;
@@ -44,7 +46,7 @@ class NotificationReplicasIT {
     private static final Duration LEASE_DURATION = Duration.ofSeconds(3);
 
     private final List<Long> received = new CopyOnWriteArrayList<>();
-    private final List<NotificationDispatcher> replicas = new ArrayList<>();
+    private final List<Controller<Webhook>> replicas = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private PostgresStoreFixture postgres;
     private HttpServer receiver;
@@ -72,7 +74,7 @@ class NotificationReplicasIT {
 
     @AfterEach
     void close() {
-        replicas.forEach(NotificationDispatcher::stop);
+        replicas.forEach(Controller::stop);
         receiver.stop(0);
         threads.shutdownNow();
         postgres.close();
@@ -142,10 +144,12 @@ class NotificationReplicasIT {
         FreezableLeases freezable = new FreezableLeases(postgres.leases());
         startReplica("health-1", freezable);
         awaitAllDelivered();
-        startReplica("health-2", postgres.leases());
+        FreezableLeases second = new FreezableLeases(postgres.leases());
+        startReplica("health-2", second);
         List<Long> sent = new ArrayList<>(recordEvents(10));
         awaitAllDelivered();
         freezable.frozen = true;
+        await().until(() -> second.granted);
         sent.addAll(recordEvents(10));
         awaitAllDelivered();
 
@@ -162,7 +166,7 @@ class NotificationReplicasIT {
 
     @Test
     void secondReplicaTakesOverWhenFirstStops() {
-        NotificationDispatcher first = startReplica("health-1", postgres.leases());
+        Controller<Webhook> first = startReplica("health-1", postgres.leases());
         awaitAllDelivered();
         List<Long> sent = new ArrayList<>(recordEvents(10));
         awaitAllDelivered();
@@ -173,19 +177,16 @@ class NotificationReplicasIT {
         assertThat(received).isEqualTo(sent);
     }
 
-    private NotificationDispatcher startReplica(String holder, Leases leases) {
+    private Controller<Webhook> startReplica(String holder, Leases leases) {
         ClusterStateStore store = postgres.store();
         WebhookSender sender =
                 new WebhookSender(HttpClient.newHttpClient(), HoldfastJson.jsonMapper(), Duration.ofSeconds(1));
         WebhookDelivery delivery = new WebhookDelivery(
                 webhook, store, sender, Duration.ofHours(1), System::nanoTime, new SimpleMeterRegistry());
-        NotificationDispatcher replica = new NotificationDispatcher(
+        Controller<Webhook> replica = NotificationReconciler.controller(
+                new ReconcilerRuntime(store, leases, holder, System::nanoTime, new SimpleMeterRegistry()),
                 List.of(delivery),
-                store,
-                leases,
-                holder,
-                LEASE_DURATION,
-                Thread.ofVirtual().factory());
+                LEASE_DURATION);
         replicas.add(replica);
         replica.start();
         return replica;

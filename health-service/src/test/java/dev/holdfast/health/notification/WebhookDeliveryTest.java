@@ -20,6 +20,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -108,11 +110,11 @@ class WebhookDeliveryTest {
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "before registration");
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
-        assertThat(delivery.deliver(() -> lease)).isEmpty();
+        assertThat(deliverPending(delivery, lease)).isEmpty();
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         recordEvent(EventType.CLUSTER_DECLARED, "filtered out");
         recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
-        assertThat(delivery.deliver(() -> lease)).isEmpty();
+        assertThat(deliverPending(delivery, lease)).isEmpty();
         assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two");
         assertThat(received)
                 .allSatisfy(request -> assertThat(request.signature())
@@ -126,9 +128,9 @@ class WebhookDeliveryTest {
     void deliversFirstEventOfEmptyJournal() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "the very first");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         assertThat(received).hasSize(1);
     }
 
@@ -136,15 +138,15 @@ class WebhookDeliveryTest {
     void retriesWithBackoffAndBlocksLaterEvents() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
         status.set(503);
-        assertThat(delivery.deliver(() -> lease)).contains(Duration.ofMillis(500));
-        assertThat(delivery.deliver(() -> lease)).contains(Duration.ofSeconds(1));
-        assertThat(delivery.deliver(() -> lease)).contains(Duration.ofSeconds(2));
+        assertThat(deliverPending(delivery, lease)).contains(Duration.ofMillis(500));
+        assertThat(deliverPending(delivery, lease)).contains(Duration.ofSeconds(1));
+        assertThat(deliverPending(delivery, lease)).contains(Duration.ofSeconds(2));
         status.set(200);
-        assertThat(delivery.deliver(() -> lease)).isEmpty();
+        assertThat(deliverPending(delivery, lease)).isEmpty();
         assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two");
     }
 
@@ -152,15 +154,15 @@ class WebhookDeliveryTest {
     void dropsEventAfterMaxRetryDurationAndContinues() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         status.set(500);
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         seconds.addAndGet(3_600);
-        assertThat(delivery.deliver(() -> lease("a"))).isEmpty();
+        assertThat(deliverPending(delivery, lease("a"))).isEmpty();
         status.set(200);
         recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
-        delivery.deliver(() -> lease("a"));
+        deliverPending(delivery, lease("a"));
         assertThat(received).extracting(request -> request.event().message()).containsExactly("two");
         assertThat(meters.get("holdfast.notifications")
                         .tag("result", "aborted")
@@ -173,18 +175,18 @@ class WebhookDeliveryTest {
     void newLeaseHolderResumesAndFormerCannotAdvanceCursor() throws Exception {
         WebhookDelivery first = delivery(webhook);
         Lease firstLease = lease("a");
-        first.deliver(() -> firstLease);
+        deliverPending(first, firstLease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
-        first.deliver(() -> firstLease);
+        deliverPending(first, firstLease);
 
         seconds.addAndGet(60);
         Lease secondLease = lease("b");
         recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
-        assertThatThrownBy(() -> first.deliver(() -> firstLease)).isInstanceOf(LeaseLostException.class);
+        assertThatThrownBy(() -> deliverPending(first, firstLease)).isInstanceOf(LeaseLostException.class);
         assertThat(store.<Revision>read(view -> view.cursor(webhook.consumerId())))
                 .isEqualTo(new Revision(1));
         WebhookDelivery second = delivery(webhook);
-        second.deliver(() -> secondLease);
+        deliverPending(second, secondLease);
         assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two", "two");
     }
 
@@ -193,10 +195,10 @@ class WebhookDeliveryTest {
         stalls = true;
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
-        assertThat(delivery.deliver(() -> lease)).isEmpty();
+        assertThat(deliverPending(delivery, lease)).isEmpty();
         assertThat(received).extracting(request -> request.event().message()).containsExactly("one", "two");
     }
 
@@ -205,9 +207,9 @@ class WebhookDeliveryTest {
         try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             WebhookDelivery delivery = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMillis(200));
             Lease lease = lease("a");
-            delivery.deliver(() -> lease);
+            deliverPending(delivery, lease);
             recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
-            assertThat(delivery.deliver(() -> lease)).contains(Duration.ofMillis(500));
+            assertThat(deliverPending(delivery, lease)).contains(Duration.ofMillis(500));
         }
     }
 
@@ -221,9 +223,9 @@ class WebhookDeliveryTest {
                 Set.of());
         WebhookDelivery delivery = delivery(withCredentials);
         Lease lease = lease("a");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         recordEvent(EventType.OBSERVER_LOST, "lost");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         assertThat(headers.get().getFirst("Authorization")).isEqualTo("Basic bWU6cGFzcyB3b3Jk");
         assertThat(meters.getMeters())
                 .isNotEmpty()
@@ -231,20 +233,15 @@ class WebhookDeliveryTest {
     }
 
     @Test
-    void renewsLeaseBeforeEachAttempt() throws Exception {
+    void makesOneAttemptPerCall() throws Exception {
         WebhookDelivery delivery = delivery(webhook);
         Lease lease = lease("a");
-        delivery.deliver(() -> lease);
+        delivery.deliver(lease);
         recordEvent(EventType.NODE_BECAME_UNHEALTHY, "one");
         recordEvent(EventType.NODE_BECAME_HEALTHY, "two");
-        AtomicInteger renewals = new AtomicInteger();
-        assertThatThrownBy(() -> delivery.deliver(() -> {
-                    if (renewals.incrementAndGet() == 3) {
-                        throw new LeaseLostException("simulated");
-                    }
-                    return lease;
-                }))
-                .isInstanceOf(LeaseLostException.class);
+
+        assertThat(delivery.deliver(lease)).contains(Duration.ZERO);
+
         assertThat(received).extracting(request -> request.event().message()).containsExactly("one");
     }
 
@@ -252,21 +249,18 @@ class WebhookDeliveryTest {
     void unresponsiveReceiverDoesNotBlockOthers() throws Exception {
         try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             WebhookDelivery stuck = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMinutes(10));
-            NotificationDispatcher notificationDispatcher = new NotificationDispatcher(
+            Controller<Webhook> controller = NotificationReconciler.controller(
+                    new ReconcilerRuntime(store, store, "health-1", System::nanoTime, meters),
                     List.of(stuck, delivery(webhook)),
-                    store,
-                    store,
-                    "health-1",
-                    LEASE_DURATION,
-                    Thread.ofVirtual().factory());
-            notificationDispatcher.start();
+                    LEASE_DURATION);
+            controller.start();
             try {
                 await().untilAsserted(() -> {
                     recordEvent(EventType.OBSERVER_LOST, "lost");
                     assertThat(received).hasSizeGreaterThan(3);
                 });
             } finally {
-                notificationDispatcher.stop();
+                controller.stop();
             }
         }
     }
@@ -287,7 +281,7 @@ class WebhookDeliveryTest {
         });
         WebhookDelivery delivery = delivery(webhook(server.getAddress().getPort(), eu));
         Lease lease = lease("a");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         for (String node : List.of("us-1", "eu-1", "removed")) {
             store.change(change -> change.record(JournalEntry.of(EventType.NODE_BECAME_UNHEALTHY, "test", node)
                     .about(shop, new NodeId(node))));
@@ -295,7 +289,7 @@ class WebhookDeliveryTest {
         store.change(change -> change.record(
                 JournalEntry.of(EventType.OBSERVER_LOST, "test", "in us").about(new RegionId("us"))));
         recordEvent(EventType.OBSERVER_LOST, "anywhere");
-        delivery.deliver(() -> lease);
+        deliverPending(delivery, lease);
         assertThat(received)
                 .extracting(request -> request.event().message())
                 .containsExactly("eu-1", "removed", "anywhere");
@@ -340,5 +334,15 @@ class WebhookDeliveryTest {
 
     private void recordEvent(EventType type, String message) {
         store.change(change -> change.record(JournalEntry.of(type, "test", message)));
+    }
+
+    /** Delivers events until none are left or an attempt fails. */
+    private static Optional<Duration> deliverPending(WebhookDelivery delivery, Lease lease)
+            throws InterruptedException {
+        Optional<Duration> delay;
+        do {
+            delay = delivery.deliver(lease);
+        } while (delay.filter(Duration::isZero).isPresent());
+        return delay;
     }
 }

@@ -8,145 +8,135 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
-import dev.holdfast.platform.store.RenewingLease;
-import dev.holdfast.region.lease.LeasedReconciler;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.StateChange;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadFactory;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Synchronizes cluster nodes with Kubernetes endpoints, on one replica at a time. Nodes are left unchanged while
- * Kubernetes is unreachable.
+ * Synchronizes the nodes of each cluster with Kubernetes endpoints, on one replica at a time. Nodes are left unchanged
+ * while Kubernetes is unreachable.
  */
-final class DiscoveryReconciler extends LeasedReconciler {
+final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable {
 
     private static final String ACTOR = "region-service";
+    private static final String NAME = "discovery";
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(10);
 
-    private final ClusterStateStore store;
     private final Supplier<ClusterState> state;
     private final List<EndpointSliceWatcher> watches;
     private final Duration interval;
+    private final Controller<ClusterId> controller;
 
     /**
      * Creates the reconciler.
      *
      * @param state supplies the replicated cluster state, which can be slightly stale
-     * @param watches creates the watches, given a callback to invoke on every change
+     * @param watches creates the watches, given a callback for the cluster whose endpoints have changed
      */
     DiscoveryReconciler(
-            ClusterStateStore store,
+            ReconcilerRuntime runtime,
             Supplier<ClusterState> state,
-            RenewingLease lease,
-            Function<Runnable, List<EndpointSliceWatcher>> watches,
-            Duration interval,
-            ThreadFactory threads) {
-        super(lease, threads);
-        this.store = store;
+            Function<Consumer<ClusterId>, List<EndpointSliceWatcher>> watches,
+            Duration interval) {
         this.state = state;
-        this.watches = List.copyOf(watches.apply(this::wakeUp));
         this.interval = interval;
+        this.controller = runtime.controller(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
+        this.watches = List.copyOf(watches.apply(controller::wake));
+    }
+
+    Controller<ClusterId> controller() {
+        return controller;
+    }
+
+    void start() {
+        watches.forEach(EndpointSliceWatcher::start);
     }
 
     @Override
-    public synchronized void start() {
-        if (!watches.isEmpty()) {
-            watches.forEach(EndpointSliceWatcher::start);
-            super.start();
-        }
-    }
-
-    @Override
-    public synchronized void stop() {
-        super.stop();
+    public void close() {
         watches.forEach(EndpointSliceWatcher::close);
     }
 
     @Override
-    protected Duration reconcile() {
-        runAndLogErrors("Kubernetes node discovery", this::reconcileAll);
+    public Set<ClusterId> keys() {
+        return watches.isEmpty() ? Set.of() : state.get().clusters().keySet();
+    }
+
+    @Override
+    public Optional<String> leaseName(ClusterId cluster) {
+        return Optional.of(NAME);
+    }
+
+    @Override
+    public Duration reconcile(ClusterId cluster, ReconcileContext context) {
+        watches.forEach(watcher -> watcher.discoveredNodes(cluster)
+                .ifPresent(found -> reconcileRegion(cluster, watcher.region(), found, context)));
         return interval;
     }
 
-    private void reconcileAll() {
-        Optional<Lease> held = lease().current();
-        if (held.isPresent()) {
-            watches.forEach(watcher ->
-                    watcher.discoveredNodes().ifPresent(found -> reconcileRegion(watcher.region(), found, held.get())));
-        }
-    }
-
-    private void reconcileRegion(RegionId id, Map<ClusterId, List<DiscoveredNode>> found, Lease held) {
+    private void reconcileRegion(
+            ClusterId cluster, RegionId region, List<DiscoveredNode> found, ReconcileContext context) {
         ClusterState current = state.get();
-        Map<NodeId, ClusterId> clusters = current.clusters().values().stream()
-                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
-                .collect(Collectors.toMap(Node::id, Node::cluster));
-        current.regions().stream()
-                .filter(region -> region.id().equals(id))
-                .forEach(region -> current.clusters().forEach((cluster, clusterSnapshot) -> {
-                    if (!computeChanges(clusterSnapshot, region, found, node -> Optional.ofNullable(clusters.get(node)))
-                            .isEmpty()) {
-                        // A failure in one cluster must not block the others.
-                        runAndLogErrors(
-                                "Kubernetes node discovery for cluster " + cluster,
-                                () -> applyChanges(cluster, id, found, held));
-                    }
-                }));
+        context.commit(
+                computeChanges(
+                        Optional.ofNullable(current.clusters().get(cluster)),
+                        current.regions().stream()
+                                .filter(each -> each.id().equals(region))
+                                .findAny(),
+                        found,
+                        id -> current.clusters().values().stream()
+                                .flatMap(other -> other.nodes().stream())
+                                .anyMatch(node -> node.id().equals(id))),
+                Optional::isPresent,
+                view -> computeChanges(
+                        view.clusterSnapshot(cluster),
+                        view.region(region),
+                        found,
+                        id -> view.node(id).isPresent()),
+                (change, changes) -> record(change, cluster, region, changes.orElseThrow()));
     }
 
-    /** Recomputes the changes from the current store state and applies them. */
-    private void applyChanges(ClusterId cluster, RegionId id, Map<ClusterId, List<DiscoveredNode>> found, Lease held) {
-        store.change(change -> {
-            change.requireLease(held);
-            Optional<DiscoveryDecider.Changes> pending = change.region(id)
-                    .flatMap(region -> change.clusterSnapshot(cluster)
-                            .map(clusterSnapshot -> computeChanges(
-                                    clusterSnapshot,
-                                    region,
-                                    found,
-                                    node -> change.node(node).map(Node::cluster))))
-                    .filter(changes -> !changes.isEmpty());
-            pending.ifPresent(changes -> {
-                change.record(JournalEntry.of(
-                                EventType.NODES_DISCOVERED,
-                                ACTOR,
-                                "Kubernetes discovery in region %s added or updated %d nodes of cluster %s and removed %d"
-                                        .formatted(
-                                                id,
-                                                changes.put().size(),
-                                                cluster,
-                                                changes.delete().size()))
-                        .about(cluster));
-                change.deleteNodes(changes.delete());
-                change.putNodes(changes.put());
-            });
-            return pending;
-        });
+    private static void record(
+            StateChange change, ClusterId cluster, RegionId region, DiscoveryDecider.Changes changes) {
+        String message = "Kubernetes discovery in region %s added or updated %d nodes of cluster %s and removed %d"
+                .formatted(
+                        region, changes.put().size(), cluster, changes.delete().size());
+        change.record(
+                JournalEntry.of(EventType.NODES_DISCOVERED, ACTOR, message).about(cluster));
+        change.deleteNodes(changes.delete());
+        change.putNodes(changes.put());
     }
 
     /**
-     * Computes the changes for one cluster.
+     * Returns the changes for one cluster in one region, or empty if there are none.
      *
-     * @param clusterOf returns the cluster that owns a node; nodes of other clusters are never taken over
+     * @param exists tests whether any cluster has the node; nodes of other clusters are never taken over
      */
-    private static DiscoveryDecider.Changes computeChanges(
-            ClusterState.ClusterSnapshot clusterSnapshot,
-            Region region,
-            Map<ClusterId, List<DiscoveredNode>> found,
-            Function<NodeId, Optional<ClusterId>> clusterOf) {
-        ClusterId cluster = clusterSnapshot.cluster().id();
-        return DiscoveryDecider.decide(
-                clusterSnapshot,
-                region,
-                found.getOrDefault(cluster, List.of()).stream()
-                        .filter(node ->
-                                clusterOf.apply(node.id()).orElse(cluster).equals(cluster))
-                        .toList());
+    private static Optional<DiscoveryDecider.Changes> computeChanges(
+            Optional<ClusterState.ClusterSnapshot> cluster,
+            Optional<Region> region,
+            List<DiscoveredNode> found,
+            Predicate<NodeId> exists) {
+        if (cluster.isEmpty() || region.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<NodeId> own = cluster.get().nodes().stream().map(Node::id).collect(Collectors.toSet());
+        List<DiscoveredNode> available = found.stream()
+                .filter(node -> own.contains(node.id()) || !exists.test(node.id()))
+                .toList();
+        return Optional.of(DiscoveryDecider.decide(cluster.get(), region.get(), available))
+                .filter(changes -> !changes.isEmpty());
     }
 }

@@ -7,11 +7,9 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,25 +25,27 @@ final class EndpointSliceWatcher implements AutoCloseable {
     /**
      * Creates a watcher that is not yet started.
      *
-     * @param onChange called whenever a slice changes
+     * @param onChange receives the cluster of each slice that changes
      */
-    EndpointSliceWatcher(RegionId region, KubernetesClient client, Optional<String> namespace, Runnable onChange) {
+    EndpointSliceWatcher(
+            RegionId region, KubernetesClient client, Optional<String> namespace, Consumer<ClusterId> onChange) {
         this.region = region;
         this.client = client;
         ResourceEventHandler<EndpointSlice> handler = new ResourceEventHandler<>() {
             @Override
             public void onAdd(EndpointSlice slice) {
-                onChange.run();
+                cluster(slice).ifPresent(onChange);
             }
 
             @Override
             public void onUpdate(EndpointSlice before, EndpointSlice after) {
-                onChange.run();
+                cluster(before).ifPresent(onChange);
+                cluster(after).ifPresent(onChange);
             }
 
             @Override
             public void onDelete(EndpointSlice slice, boolean finalStateUnknown) {
-                onChange.run();
+                cluster(slice).ifPresent(onChange);
             }
         };
         var endpointSlices = client.discovery().v1().endpointSlices();
@@ -77,18 +77,16 @@ final class EndpointSliceWatcher implements AutoCloseable {
         var _ = slices.start();
     }
 
-    /** Returns the nodes of each cluster that has a Service; empty until the informer has synced. */
-    Optional<Map<ClusterId, List<DiscoveredNode>>> discoveredNodes() {
+    /** Returns the nodes that the Services of a cluster list; empty until the informer has synced. */
+    Optional<List<DiscoveredNode>> discoveredNodes(ClusterId cluster) {
         if (!slices.hasSynced()) {
             return Optional.empty();
         }
-        Map<ClusterId, List<DiscoveredNode>> found = new HashMap<>();
-        slices.getStore()
-                .list()
-                .forEach(slice -> cluster(slice)
-                        .ifPresent(cluster -> found.computeIfAbsent(cluster, _ -> new ArrayList<>())
-                                .addAll(DiscoveredNode.fromSlice(slice))));
-        return Optional.of(found);
+        return Optional.of(slices.getStore().list().stream()
+                .filter(slice ->
+                        cluster.value().equals(slice.getMetadata().getLabels().get(KubernetesLabels.NODES_OF)))
+                .flatMap(slice -> DiscoveredNode.fromSlice(slice).stream())
+                .toList());
     }
 
     private static Optional<ClusterId> cluster(EndpointSlice slice) {

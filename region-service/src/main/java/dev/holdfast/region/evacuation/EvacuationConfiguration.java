@@ -7,13 +7,13 @@ import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Leases;
-import dev.holdfast.platform.store.RenewingLease;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -27,9 +27,6 @@ import org.springframework.web.client.RestClient;
 @Import(ServiceDiscoveryConfiguration.class)
 @EnableConfigurationProperties({EvacuationSettings.class, AccessSettings.class})
 class EvacuationConfiguration {
-
-    /** How long regions go unmonitored after the replica that holds the lease crashes. */
-    private static final Duration LEASE_TIME_TO_LIVE = Duration.ofSeconds(3);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
@@ -63,9 +60,8 @@ class EvacuationConfiguration {
     }
 
     @Bean
-    EvacuationReconciler evacuationReconciler(
-            ClusterStateStore store,
-            Leases leases,
+    Controller<?> evacuationController(
+            ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             RegionMonitor monitor,
             RestClient.Builder builder,
@@ -74,22 +70,13 @@ class EvacuationConfiguration {
             ExecutorService regionCalls,
             EvacuationSettings settings) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
-        return new EvacuationReconciler(
-                        store,
-                        new RenewingLease(
-                                leases,
-                                "evacuations",
-                                "region-service-" + UUID.randomUUID(),
-                                LEASE_TIME_TO_LIVE,
-                                System::nanoTime),
-                        monitor,
-                        new SwitchoverRequester(
-                                clients.replicas(
-                                        PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT),
-                                regionCalls,
-                                System::nanoTime),
-                        settings,
-                        Thread.ofPlatform().name("regions").factory())
-                .subscribeTo(replica);
+        SwitchoverRequester switchovers = new SwitchoverRequester(
+                clients.replicas(PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT),
+                regionCalls,
+                System::nanoTime);
+        Controller<RegionId> controller =
+                new EvacuationReconciler(runtime, monitor, switchovers, settings).controller();
+        replica.onChange(_ -> controller.wakeAll());
+        return controller;
     }
 }

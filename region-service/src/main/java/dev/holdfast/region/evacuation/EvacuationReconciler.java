@@ -2,23 +2,24 @@ package dev.holdfast.region.evacuation;
 
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
-import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.evacuation.plan.EvacuationDecider;
 import dev.holdfast.region.evacuation.plan.EvacuationSnapshot;
 import dev.holdfast.region.evacuation.plan.ImpactEstimator;
 import dev.holdfast.region.evacuation.plan.RegionHealth;
-import dev.holdfast.region.lease.LeasedReconciler;
 import dev.holdfast.region.load.RegionLoads;
 import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.model.evacuation.EvacuationImpact;
@@ -27,19 +28,22 @@ import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RoutingControlService;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadFactory;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Takes failed regions out of service and drives evacuations, on one replica at a time. All durable state is in the
- * store, and each step is one transaction.
+ * store, and each step is one transaction. Only regions that have failed or are being evacuated are keys, so no lease
+ * is held while all regions are healthy.
  */
-final class EvacuationReconciler extends LeasedReconciler {
+final class EvacuationReconciler implements Reconciler<RegionId> {
 
     private static final Logger log = LoggerFactory.getLogger(EvacuationReconciler.class);
 
@@ -48,85 +52,130 @@ final class EvacuationReconciler extends LeasedReconciler {
     /** Matches the window over which rates are measured; most failures are detected sooner. */
     private static final Duration LOAD_SAMPLE_INTERVAL = Duration.ofSeconds(10);
 
-    private final ClusterStateStore store;
+    private static final String NAME = "evacuations";
+
+    /** How long an evacuation stalls after the replica that holds the lease crashes. */
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(3);
+
+    private final LongSupplier nanoClock;
+    private final Controller<RegionId> controller;
     private final RegionMonitor monitor;
     private final SwitchoverRequester switchovers;
     private final EvacuationSettings settings;
-    private final Map<RegionId, Instant> failingSince = new HashMap<>();
-    private final Map<RegionId, String> skipReasons = new HashMap<>();
-    private final Map<RegionId, LoadHistory> loadHistory = new HashMap<>();
+    private final Map<RegionId, Instant> failingSince = new ConcurrentHashMap<>();
+    private final Map<RegionId, String> skipReasons = new ConcurrentHashMap<>();
+    private final Map<RegionId, LoadHistory> loadHistory = new ConcurrentHashMap<>();
+
+    /** The revision of the last observation, if that found nothing wrong. Accessed only by {@link #keys}. */
+    private Optional<Revision> stableRevision = Optional.empty();
+
+    private long observedAtNanos;
 
     /**
      * The last two load samples taken while a region was healthy. After a failure, the earlier one describes what the
      * region served, because the later one can overlap the failure.
      */
-    private record LoadHistory(Instant at, RegionLoads latest, RegionLoads previous) {
+    private record LoadHistory(long atNanos, RegionLoads latest, RegionLoads previous) {
 
-        static final LoadHistory EMPTY = new LoadHistory(Instant.EPOCH, RegionLoads.UNKNOWN, RegionLoads.UNKNOWN);
-
-        LoadHistory with(RegionLoads loads, Instant now) {
-            return now.isBefore(at.plus(LOAD_SAMPLE_INTERVAL)) ? this : new LoadHistory(now, loads, latest);
+        LoadHistory with(LoadHistory next) {
+            return next.atNanos - atNanos < LOAD_SAMPLE_INTERVAL.toNanos()
+                    ? this
+                    : new LoadHistory(next.atNanos, next.latest, latest);
         }
     }
 
     EvacuationReconciler(
-            ClusterStateStore store,
-            RenewingLease lease,
+            ReconcilerRuntime runtime,
             RegionMonitor monitor,
             SwitchoverRequester switchovers,
-            EvacuationSettings settings,
-            ThreadFactory threads) {
-        super(lease, threads);
-        this.store = store;
+            EvacuationSettings settings) {
+        this.nanoClock = runtime.nanoClock();
         this.monitor = monitor;
         this.switchovers = switchovers;
         this.settings = settings;
+        this.controller = runtime.controller(new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval()), this);
     }
 
-    /** Triggers reconciliation on every cluster state change. */
-    EvacuationReconciler subscribeTo(ClusterStateReplica replica) {
-        replica.onChange(state -> wakeUp());
-        return this;
+    Controller<RegionId> controller() {
+        return controller;
+    }
+
+    /** Also samples the load on every replica, because the lease holder can be lost together with the failed region. */
+    @Override
+    public Set<RegionId> keys() {
+        RegionMonitor.Sample sample = monitor.sample();
+        if (isStable(sample.health()) && stableRevision.equals(Optional.of(sample.revision())) && !isObservationDue()) {
+            recordLoads(sample.health(), sample.loads());
+            return Set.of();
+        }
+        stableRevision = Optional.empty();
+        observedAtNanos = nanoClock.getAsLong();
+        RegionMonitor.Observation observed = monitor.observe();
+        recordLoads(observed.health(), observed.loads());
+        if (isStable(observed.health()) && observed.evacuations().isEmpty()) {
+            stableRevision = Optional.of(sample.revision());
+        }
+        return observed.health().keySet().stream()
+                .filter(region -> !observed.health(region).isHealthy()
+                        || observed.evacuations().containsKey(region))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isStable(Map<RegionId, RegionHealth> health) {
+        return health.values().stream().allMatch(region -> region.isHealthy() && region.down() == 0);
+    }
+
+    /**
+     * Opinions change without a new revision. A failure is dated from its opinions and must persist for
+     * {@code failedAfter}, so reading them once within that time does not delay the exclusion.
+     */
+    private boolean isObservationDue() {
+        return nanoClock.getAsLong() - observedAtNanos
+                >= settings.failedAfter().minus(settings.interval()).toNanos();
+    }
+
+    private void recordLoads(Map<RegionId, RegionHealth> health, RegionLoads loads) {
+        loadHistory.keySet().retainAll(health.keySet());
+        LoadHistory sample = new LoadHistory(nanoClock.getAsLong(), loads, RegionLoads.UNKNOWN);
+        health.values().stream()
+                .filter(region -> region.isHealthy() && loads.known())
+                .forEach(region -> loadHistory.merge(region.region(), sample, LoadHistory::with));
     }
 
     @Override
-    protected Duration reconcile() {
-        runAndLogErrors("region reconciliation", this::reconcileAll);
+    public Optional<String> leaseName(RegionId region) {
+        return Optional.of(NAME);
+    }
+
+    @Override
+    public Duration reconcile(RegionId region, ReconcileContext context) {
+        RegionMonitor.Observation observed = monitor.observe();
+        RegionHealth health = observed.health(region);
+        if (health.isHealthy()) {
+            failingSince.remove(region);
+            skipReasons.remove(region);
+        }
+        Evacuation running = observed.evacuations().get(region);
+        if (running != null) {
+            advanceEvacuation(running, observed, context);
+        } else {
+            health.failure().ifPresent(failure -> handleFailure(region, failure, observed, context));
+        }
         return settings.interval();
     }
 
-    /** Reconciles all regions once. Propagates store exceptions. */
-    void reconcileAll() {
-        // Every replica samples the load, because the lease holder can be lost together with the failed region.
-        monitor.pollTraffic();
-        Optional<Lease> held = lease().current();
-        RegionMonitor.Observation observed = monitor.observe();
-        failingSince.keySet().retainAll(observed.health().keySet());
-        loadHistory.keySet().retainAll(observed.health().keySet());
-        observed.health().forEach((region, health) -> {
-            if (health.isHealthy()) {
-                failingSince.remove(region);
-                skipReasons.remove(region);
-                if (observed.loads().known()) {
-                    LoadHistory earlier = loadHistory.getOrDefault(region, LoadHistory.EMPTY);
-                    loadHistory.put(region, earlier.with(observed.loads(), observed.now()));
-                }
-            }
-            held.ifPresent(lease -> reconcileRegion(region, health, observed, lease));
-        });
-    }
-
-    private void reconcileRegion(RegionId region, RegionHealth health, RegionMonitor.Observation observed, Lease held) {
-        Evacuation running = observed.evacuations().get(region);
-        if (running != null) {
-            advanceEvacuation(running, observed, held);
-        } else {
-            health.failure().ifPresent(failure -> handleFailure(region, failure, observed, held));
-        }
+    @Override
+    public void release(RegionId region) {
+        failingSince.remove(region);
+        skipReasons.remove(region);
+        switchovers.forget(region);
     }
 
     private void handleFailure(
-            RegionId region, RegionHealth.Failure failure, RegionMonitor.Observation observed, Lease held) {
+            RegionId region,
+            RegionHealth.Failure failure,
+            RegionMonitor.Observation observed,
+            ReconcileContext context) {
         Instant since = failure.since().orElseGet(() -> failingSince.computeIfAbsent(region, _ -> observed.now()));
         boolean isOff = observed.control(region).state() == ControlState.OFF;
         if (isOff || observed.now().isBefore(since.plus(settings.failedAfter()))) {
@@ -134,24 +183,22 @@ final class EvacuationReconciler extends LeasedReconciler {
         }
         Optional<String> blocker = reasonToSkipFailover(region, since, observed);
         if (blocker.isPresent()) {
-            recordSkippedFailover(region, failure, blocker.get(), held);
+            recordSkippedFailover(region, failure, blocker.get(), context);
             return;
         }
-        RegionLoads previous =
-                loadHistory.getOrDefault(region, LoadHistory.EMPTY).previous();
+        RegionLoads previous = Optional.ofNullable(loadHistory.get(region))
+                .map(LoadHistory::previous)
+                .orElse(RegionLoads.UNKNOWN);
         EvacuationImpact impact = ImpactEstimator.estimate(region, observed.state(), previous);
-        Optional<String> rejection = store.change(change -> {
-            change.requireLease(held);
-            return hasActiveEvacuation(change, region)
-                    ? Optional.<String>empty()
-                    : RoutingControlService.set(change, region, ControlSetting.OFF, ACTOR, failure.reason())
-                            .or(() -> {
-                                startFailureEvacuation(change, region, failure, impact);
-                                return Optional.empty();
-                            });
-        });
+        Optional<String> rejection = context.change(change -> hasActiveEvacuation(change, region)
+                ? Optional.<String>empty()
+                : RoutingControlService.set(change, region, ControlSetting.OFF, ACTOR, failure.reason())
+                        .or(() -> {
+                            startFailureEvacuation(change, region, failure, impact);
+                            return Optional.empty();
+                        }));
         rejection.ifPresentOrElse(
-                reason -> recordSkippedFailover(region, failure, reason, held),
+                reason -> recordSkippedFailover(region, failure, reason, context),
                 () -> log.warn("took region {} out of service: {}", region, failure.reason()));
     }
 
@@ -195,48 +242,43 @@ final class EvacuationReconciler extends LeasedReconciler {
     }
 
     /** Records an event only when the reason changes. */
-    private void recordSkippedFailover(RegionId region, RegionHealth.Failure failure, String reason, Lease held) {
-        if (reason.equals(skipReasons.put(region, reason))) {
+    private void recordSkippedFailover(
+            RegionId region, RegionHealth.Failure failure, String reason, ReconcileContext context) {
+        if (reason.equals(skipReasons.get(region))) {
             return;
         }
+
+        context.change(change -> change.record(JournalEntry.of(
+                        EventType.REGION_FAILOVER_SKIPPED,
+                        ACTOR,
+                        "Region " + region + " failed but remains in service: " + reason)
+                .about(region)
+                .with(Map.of("failure", failure.reason(), "reason", reason))));
+        skipReasons.put(region, reason);
         log.warn("region {} failed but remains in service: {}", region, reason);
-        store.change(change -> {
-            change.requireLease(held);
-            return change.record(JournalEntry.of(
-                            EventType.REGION_FAILOVER_SKIPPED,
-                            ACTOR,
-                            "Region " + region + " failed but remains in service: " + reason)
-                    .about(region)
-                    .with(Map.of("failure", failure.reason(), "reason", reason)));
-        });
     }
 
-    private void advanceEvacuation(Evacuation running, RegionMonitor.Observation observed, Lease held) {
+    private void advanceEvacuation(Evacuation running, RegionMonitor.Observation observed, ReconcileContext context) {
         EvacuationSnapshot snapshot = snapshot(running, observed);
         EvacuationDecider.Decision decision = EvacuationDecider.decide(snapshot);
         if (!decision.next().equals(running)) {
-            store.change(change -> {
-                change.requireLease(held);
-                return isStored(change, running) ? persistDecision(change, running, decision) : running;
-            });
+            context.change(change -> isStored(change, running) ? persistDecision(change, running, decision) : running);
         }
         decision.switchovers().stream()
                 .filter(cluster -> isSteady(cluster, observed.state()))
                 .forEach(cluster -> switchovers.requestSwitchover(
-                        cluster,
-                        candidates(cluster, running.region(), observed.state()),
-                        "evacuation of region " + running.region()));
+                        running.region(), cluster, candidates(cluster, running.region(), observed.state())));
     }
 
     /** Returns whether the cluster has a primary with no failover or switchover in progress. */
     private static boolean isSteady(ClusterId cluster, ClusterState state) {
         return Optional.ofNullable(state.clusters().get(cluster))
                 .flatMap(ClusterState.ClusterSnapshot::primary)
-                .filter(requirePrimary -> requirePrimary.record().phase() == FailoverPhase.STEADY)
+                .filter(primary -> primary.record().phase() == FailoverPhase.STEADY)
                 .isPresent();
     }
 
-    private static EvacuationSnapshot snapshot(Evacuation running, RegionMonitor.Observation observed) {
+    private EvacuationSnapshot snapshot(Evacuation running, RegionMonitor.Observation observed) {
         RegionId region = running.region();
         return new EvacuationSnapshot(
                 observed.now(),
@@ -245,7 +287,7 @@ final class EvacuationReconciler extends LeasedReconciler {
                 observed.health(region),
                 observed.hasOtherHealthyRegion(region),
                 observed.loads(),
-                observed.unreadyApplications().getOrDefault(region, List.of()),
+                monitor.unreadyApplications(running, observed.state()),
                 ImpactEstimator.primariesIn(region, observed.state()).stream()
                         .filter(cluster ->
                                 !candidates(cluster, region, observed.state()).isEmpty())

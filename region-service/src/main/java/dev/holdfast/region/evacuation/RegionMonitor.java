@@ -1,5 +1,6 @@
 package dev.holdfast.region.evacuation;
 
+import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.state.ClusterState;
@@ -54,8 +55,6 @@ final class RegionMonitor {
      *
      * @param now the current time on the store clock
      * @param evacuations active evacuations by region
-     * @param unreadyApplications by evacuated region, the applications whose instances are not yet ready where the traffic moves
-     *     next
      */
     record Observation(
             Instant now,
@@ -63,7 +62,7 @@ final class RegionMonitor {
             Map<RegionId, RegionHealth> health,
             Map<RegionId, RoutingControl> controls,
             Map<RegionId, Evacuation> evacuations,
-            Map<RegionId, List<ClusterId>> unreadyApplications,
+
             RegionLoads loads) {
 
         ControlSetting control(RegionId region) {
@@ -84,9 +83,29 @@ final class RegionMonitor {
         }
     }
 
-    /** Starts polling the gateways; later observations include the results. */
-    void pollTraffic() {
+    /** Starts polling the gateways, and returns what is known without reading the store. */
+    Sample sample() {
         traffic.poll();
+        ClusterState current = state.get();
+        TrafficRates rates = traffic.traffic();
+        return new Sample(
+                current.revision(),
+                health(new RegionHealth.Evidence(current, List.of(), List.of(), rates)),
+                RegionLoads.of(current, rates));
+    }
+
+    /**
+     * The state of all regions according to the state replica and the gateways.
+     *
+     * @param health counts only verdicts as down nodes, and reports only failures that the error rate shows
+     */
+    record Sample(Revision revision, Map<RegionId, RegionHealth> health, RegionLoads loads) {}
+
+    /** Returns the applications whose instances are not yet ready where the evacuation moves traffic next. */
+    List<ClusterId> unreadyApplications(Evacuation evacuation, ClusterState clusterState) {
+        return evacuation.movesTraffic()
+                ? store.read(view -> EvacuationReadiness.unreadyApplications(evacuation, clusterState, view))
+                : List.of();
     }
 
     Observation observe() {
@@ -96,30 +115,23 @@ final class RegionMonitor {
 
     private Observation buildObservation(ClusterState clusterState, StateView view) {
         TrafficRates now = traffic.traffic();
-        RegionHealth.Evidence evidence =
-                new RegionHealth.Evidence(clusterState, view.observers(), view.opinionsOnSuspectNodes(), now);
-        Map<RegionId, RegionHealth> health = clusterState.regions().stream()
-                .map(Region::id)
-                .collect(
-                        Collectors.toMap(Function.identity(), region -> RegionHealth.of(region, evidence, thresholds)));
+        Map<RegionId, RegionHealth> health =
+                health(new RegionHealth.Evidence(clusterState, view.observers(), view.opinionsOnSuspectNodes(), now));
         Map<RegionId, RoutingControl> controls = view.routingControls().stream()
                 .filter(control -> control.id().cluster().isEmpty())
                 .collect(Collectors.toMap(control -> control.id().region(), Function.identity()));
         Map<RegionId, Evacuation> evacuations = RegionResources.evacuations(view).stream()
                 .filter(evacuation -> !evacuation.hasEnded())
                 .collect(Collectors.toMap(Evacuation::region, Function.identity()));
-        Map<RegionId, List<ClusterId>> unreadyApplications = evacuations.values().stream()
-                .filter(Evacuation::movesTraffic)
-                .collect(Collectors.toMap(
-                        Evacuation::region,
-                        evacuation -> EvacuationReadiness.unreadyApplications(evacuation, clusterState, view)));
+
         return new Observation(
-                view.now(),
-                clusterState,
-                health,
-                controls,
-                evacuations,
-                unreadyApplications,
-                RegionLoads.of(clusterState, now));
+                view.now(), clusterState, health, controls, evacuations, RegionLoads.of(clusterState, now));
+    }
+
+    private Map<RegionId, RegionHealth> health(RegionHealth.Evidence evidence) {
+        return evidence.state().regions().stream()
+                .map(Region::id)
+                .collect(
+                        Collectors.toMap(Function.identity(), region -> RegionHealth.of(region, evidence, thresholds)));
     }
 }

@@ -32,8 +32,11 @@ final class SwitchoverRequester {
     private final ServiceReplicas<PrimariesApi> failover;
     private final Executor executor;
     private final LongSupplier nanoClock;
-    private final Map<ClusterId, Long> lastRequestNanos = new ConcurrentHashMap<>();
-    private final Map<ClusterId, Integer> attempts = new ConcurrentHashMap<>();
+
+    private final Map<RegionId, Map<ClusterId, Attempt>> attempts = new ConcurrentHashMap<>();
+
+    /** The last request for a cluster, numbered from zero. */
+    private record Attempt(int number, long requestedAtNanos) {}
 
     SwitchoverRequester(ServiceReplicas<PrimariesApi> failover, Executor executor, LongSupplier nanoClock) {
         this.failover = failover;
@@ -62,14 +65,17 @@ final class SwitchoverRequester {
      * Requests a switchover, rotating through the candidates. Does nothing within the retry interval of the last
      * request.
      */
-    void requestSwitchover(ClusterId cluster, List<NodeId> candidates, String reason) {
+    void requestSwitchover(RegionId region, ClusterId cluster, List<NodeId> candidates) {
         long now = nanoClock.getAsLong();
-        Long before = lastRequestNanos.get(cluster);
-        if (candidates.isEmpty() || (before != null && now - before < RETRY_INTERVAL.toNanos())) {
+        Map<ClusterId, Attempt> inRegion = attempts.computeIfAbsent(region, _ -> new ConcurrentHashMap<>());
+        Attempt before = inRegion.get(cluster);
+        if (candidates.isEmpty() || (before != null && now - before.requestedAtNanos() < RETRY_INTERVAL.toNanos())) {
             return;
         }
-        lastRequestNanos.put(cluster, now);
-        NodeId target = candidates.get((attempts.merge(cluster, 1, Integer::sum) - 1) % candidates.size());
+        int number = before == null ? 0 : before.number() + 1;
+        inRegion.put(cluster, new Attempt(number, now));
+        String reason = "evacuation of region " + region;
+        NodeId target = candidates.get(number % candidates.size());
         executor.execute(() -> {
             try {
                 failover.call(api -> api.switchover(cluster, new PrimariesApi.SwitchoverCommand(target, reason)));
@@ -82,5 +88,10 @@ final class SwitchoverRequester {
                         CallFailures.describe(e));
             }
         });
+    }
+
+    /** Discards the request history of an evacuation. */
+    void forget(RegionId region) {
+        attempts.remove(region);
     }
 }

@@ -193,6 +193,11 @@ public final class KubernetesDeployer implements AutoCloseable {
             for (DesiredPods each : desired) {
                 ReleaseKey key = ReleaseKey.of(each.pods());
                 String subject = each.pods().name() + " in region " + region;
+                // If applying fails, the listed replica count is still valid. An absence is not: the Deployment can
+                // have been created before the failure.
+                Optional.ofNullable(existing.get(key))
+                        .ifPresent(listed -> observed.put(
+                                key, new ObservedPods(true, listed.getSpec().getReplicas(), Set.of())));
                 try {
                     if (!holdsLease.getAsBoolean()) {
                         return;

@@ -4,27 +4,26 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.DisabledRegions;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
+import dev.holdfast.model.topology.RegionPreference;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.model.deployment.Application;
 import dev.holdfast.region.model.deployment.ApplicationSettings;
 import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.model.deployment.Scale;
+import dev.holdfast.region.model.deployment.Scaling;
 import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.rollout.ObservedPods;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
 import dev.holdfast.region.scaling.ScalingDecider;
 import dev.holdfast.region.scaling.ScalingInputs;
 import dev.holdfast.region.store.RegionResources;
-import dev.holdfast.region.store.Workloads;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -37,38 +36,35 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Scales instance counts with the load, for applications that enable scaling. Not thread-safe. */
+/** Scales the instance counts of one application with the load. Not thread-safe. */
 final class Autoscaler {
 
     private static final String ACTOR = "region-service";
 
     private final Supplier<TrafficRates> traffic;
     private final Function<Collection<NodeId>, OptionalDouble> cpu;
-    private final Function<ClusterId, Map<RegionId, Map<Long, ObservedPods>>> pods;
-    private final Map<ScalingKey, ScalingDecider> deciders = new HashMap<>();
 
-    private record ScalingKey(ClusterId application, RegionId region) {}
+    private final Map<RegionId, ScalingDecider> deciders = new HashMap<>();
 
     /**
      * The regions whose traffic is reduced or is about to move.
      *
-     * @param view the store view from which this was read
      * @param regions the regions where routing controls restrict traffic
      * @param draining the start time of each evacuation whose region still has traffic
      * @param failingBack the regions that are failing back
      */
-    private record TrafficShifts(
-            StateView view, DisabledRegions regions, Map<RegionId, Instant> draining, Set<RegionId> failingBack) {
+    record TrafficShifts(DisabledRegions regions, Map<RegionId, Instant> draining, Set<RegionId> failingBack) {
 
         static TrafficShifts of(StateView view) {
-            Map<RegionId, Instant> draining = RegionResources.evacuations(view).stream()
+            List<Evacuation> evacuations = RegionResources.evacuations(view);
+            Map<RegionId, Instant> draining = evacuations.stream()
                     .filter(Evacuation::draining)
                     .collect(Collectors.toMap(Evacuation::region, Evacuation::startedAt));
-            Set<RegionId> failingBack = RegionResources.evacuations(view).stream()
+            Set<RegionId> failingBack = evacuations.stream()
                     .filter(evacuation -> evacuation.phase() == Evacuation.Phase.FAILING_BACK)
                     .map(Evacuation::region)
                     .collect(Collectors.toSet());
-            return new TrafficShifts(view, DisabledRegions.of(view.routingControls()), draining, failingBack);
+            return new TrafficShifts(DisabledRegions.of(view.routingControls()), draining, failingBack);
         }
 
         boolean movesTraffic() {
@@ -86,8 +82,9 @@ final class Autoscaler {
         }
 
         /** Returns the requests per second that will arrive from evacuated regions, distributed by instance count. */
-        double incomingRate(Application application, RegionId region, TrafficRates now) {
-            return incomingFraction(application, region)
+        double incomingRate(
+                Application application, Optional<RegionPreference> order, RegionId region, TrafficRates now) {
+            return incomingFraction(application, order, region)
                     * draining.keySet().stream()
                             .mapToDouble(
                                     from -> now.of(application.cluster(), from).perSecond())
@@ -97,16 +94,16 @@ final class Autoscaler {
         /**
          * Returns the factor by which the load will grow, assuming that each region is sized for its current traffic.
          */
-        double growthFactor(Application application, RegionId region) {
+        double growthFactor(Application application, Optional<RegionPreference> order, RegionId region) {
             int moving = draining.keySet().stream()
                     .mapToInt(application.settings()::nodesIn)
                     .sum();
             int own = application.settings().nodesIn(region);
-            return own == 0 ? 1 : 1 + incomingFraction(application, region) * moving / own;
+            return own == 0 ? 1 : 1 + incomingFraction(application, order, region) * moving / own;
         }
 
         /** Returns the fraction of the evacuated traffic that this region receives, from 0 to 1. */
-        private double incomingFraction(Application application, RegionId region) {
+        private double incomingFraction(Application application, Optional<RegionPreference> order, RegionId region) {
             if (draining.isEmpty()) {
                 return 0;
             }
@@ -114,9 +111,7 @@ final class Autoscaler {
                     .filter(regional ->
                             !draining.containsKey(regional) && receivesFullTraffic(application.cluster(), regional))
                     .collect(Collectors.toSet());
-            Optional<RegionId> next = view.cluster(application.cluster())
-                    .flatMap(cluster -> cluster.settings().balancing().regions())
-                    .flatMap(preference -> preference.failoverRegion(remaining));
+            Optional<RegionId> next = order.flatMap(preference -> preference.failoverRegion(remaining));
             if (next.isPresent()) {
                 return next.get().equals(region) ? 1 : 0;
             }
@@ -131,13 +126,11 @@ final class Autoscaler {
          * Returns the instance count that the region needs for failback: its declared proportion of the instances that
          * currently serve elsewhere. Returns 0 if the region is not failing back.
          */
-        int instancesForFailback(Application application, RegionId region) {
+        int instancesForFailback(Application application, ApplicationSettings declared, RegionId region) {
             if (!failingBack.contains(region)) {
                 return 0;
             }
-            ApplicationSettings declared = view.resource(RegionResources.APPLICATION, application.cluster())
-                    .map(Application::settings)
-                    .orElse(application.settings());
+
             List<RegionId> others = application.settings().regions().keySet().stream()
                     .filter(regional ->
                             !regional.equals(region) && receivesFullTraffic(application.cluster(), regional))
@@ -154,68 +147,62 @@ final class Autoscaler {
      * Creates the autoscaler.
      *
      * @param cpu returns the mean usage of the given instances as a percentage of one CPU, if known
-     * @param pods returns the observed Kubernetes state of an application
      */
-    Autoscaler(
-            Supplier<TrafficRates> traffic,
-            Function<Collection<NodeId>, OptionalDouble> cpu,
-            Function<ClusterId, Map<RegionId, Map<Long, ObservedPods>>> pods) {
+    Autoscaler(Supplier<TrafficRates> traffic, Function<Collection<NodeId>, OptionalDouble> cpu) {
         this.traffic = traffic;
         this.cpu = cpu;
-        this.pods = pods;
     }
 
-    /** Stores every instance count that must change. Propagates store exceptions. */
-    void scale(WorkloadInventory workloadInventory, ClusterStateStore store, Lease held) {
-        List<Application> scaled = workloadInventory.snapshots().stream()
-                .flatMap(snapshot -> snapshot.deployedApplication().stream())
-                .map(WorkloadSnapshot.DeployedApplication::application)
-                .filter(application -> application.settings().regions().values().stream()
-                        .anyMatch(regional -> regional.scaling().isPresent()))
-                .toList();
-        Set<ClusterId> known = scaled.stream().map(Application::cluster).collect(Collectors.toSet());
-        deciders.keySet().removeIf(scalingKey -> !known.contains(scalingKey.application()));
-        if (scaled.isEmpty()) {
+    /**
+     * Stores every instance count that must change. Propagates store exceptions.
+     *
+     * @param pods the observed Kubernetes state of the application, by region and release
+     */
+    void scale(
+            WorkloadInventory.Workload workload,
+            TrafficShifts shifts,
+            Map<RegionId, Map<Long, ObservedPods>> pods,
+            ReconcileContext context) {
+        if (workload.declared().isEmpty()) {
+            deciders.clear();
             return;
         }
-        Map<ScalingKey, Integer> kubernetesCounts = kubernetesReplicaCounts(workloadInventory);
-        TrafficRates now = traffic.get();
-        List<Scale> changes = store.read(view -> {
-            TrafficShifts shifts = TrafficShifts.of(view);
-            return scaled.stream()
-                    .flatMap(application -> computeScales(view, application, now, shifts, kubernetesCounts).stream())
-                    .toList();
-        });
-        for (Scale next : changes) {
-            store.change(change -> {
-                change.requireLease(held);
-                change.record(JournalEntry.of(
-                                EventType.INSTANCES_CHANGED,
-                                ACTOR,
-                                "Scaled application %s to %d instances in region %s: %s"
-                                        .formatted(next.application(), next.nodes(), next.region(), next.reason()))
-                        .about(next.application())
-                        .with(Map.of("region", next.region().value(), "nodes", next.nodes())));
-                return change.put(RegionResources.SCALE, next);
-            });
-        }
+        Application application =
+                workload.snapshot().deployedApplication().orElseThrow().application();
+        Map<RegionId, Integer> kubernetesCounts = kubernetesReplicaCounts(workload.snapshot(), pods);
+        application
+                .settings()
+                .regions()
+                .forEach((region, regional) -> regional.scaling()
+                        .flatMap(_ -> computeScale(context.now(), workload, region, shifts, kubernetesCounts))
+                        .ifPresent(next -> context.change(change -> record(change, next))));
+    }
+
+    /** Dates the count on the transaction's clock, because it is compared with the start of evacuations. */
+    private static Scale record(StateChange change, Scale next) {
+        change.record(JournalEntry.of(
+                        EventType.INSTANCES_CHANGED,
+                        ACTOR,
+                        "Scaled application %s to %d instances in region %s: %s"
+                                .formatted(next.application(), next.nodes(), next.region(), next.reason()))
+                .about(next.application())
+                .with(Map.of("region", next.region().value(), "nodes", next.nodes())));
+        return change.put(
+                RegionResources.SCALE,
+                new Scale(
+                        next.application(), next.region(), next.nodes(), change.now(), next.reason(), next.version()));
     }
 
     /** Returns the replica counts that the Kubernetes autoscaler controls. */
-    private Map<ScalingKey, Integer> kubernetesReplicaCounts(WorkloadInventory workloadInventory) {
-        Map<ScalingKey, Integer> counts = new HashMap<>();
-        workloadInventory
-                .snapshots()
-                .forEach(snapshot -> snapshot.deployedApplication()
-                        .ifPresent(deployedApplication -> snapshot.pods().stream()
-                                .filter(deployedApplication::isAutoscaledByKubernetes)
-                                .forEach(set -> Optional.ofNullable(pods.apply(set.application())
-                                                .getOrDefault(set.region(), Map.of())
-                                                .get(set.release()))
-                                        .filter(ObservedPods::exists)
-                                        .ifPresent(observed -> counts.put(
-                                                new ScalingKey(set.application(), set.region()),
-                                                observed.replicas())))));
+    private static Map<RegionId, Integer> kubernetesReplicaCounts(
+            WorkloadSnapshot snapshot, Map<RegionId, Map<Long, ObservedPods>> pods) {
+        Map<RegionId, Integer> counts = new HashMap<>();
+        snapshot.pods().stream()
+                .filter(snapshot.deployedApplication().orElseThrow()::isAutoscaledByKubernetes)
+                .forEach(set -> Optional.ofNullable(
+                                pods.getOrDefault(set.region(), Map.of()).get(set.release()))
+                        .filter(ObservedPods::exists)
+                        .ifPresent(observed -> counts.put(set.region(), observed.replicas())));
         return counts;
     }
 
@@ -230,10 +217,11 @@ final class Autoscaler {
             RegionId region,
             int kubernetesCount,
             Optional<Scale> before,
+            double growth,
             TrafficShifts shifts) {
         ApplicationSettings.RegionSettings regional =
                 Objects.requireNonNull(application.settings().regions().get(region));
-        double growth = shifts.growthFactor(application, region);
+
         boolean shouldPrescale = growth > 1
                 && shifts.hasEvacuationStartedAfter(before.map(Scale::since).orElse(Instant.EPOCH));
         int desired = regional.scaling()
@@ -253,71 +241,55 @@ final class Autoscaler {
                         before.map(Scale::version).orElse(Revision.NONE)));
     }
 
-    private List<Scale> computeScales(
-            StateView view,
-            Application application,
-            TrafficRates now,
+    private Optional<Scale> computeScale(
+            Instant now,
+            WorkloadInventory.Workload workload,
+            RegionId region,
             TrafficShifts shifts,
-            Map<ScalingKey, Integer> kubernetesCounts) {
-        ClusterId id = application.cluster();
-        Map<RegionId, Scale> scales =
-                Workloads.scalesOf(view, id).stream().collect(Collectors.toMap(Scale::region, Function.identity()));
-        List<Instance> instances = Workloads.instancesOf(view, id);
-        Optional<ClusterState.ClusterSnapshot> clusterSnapshot = view.clusterSnapshot(id);
-        List<Scale> changes = new ArrayList<>();
-        application
-                .settings()
-                .regions()
-                .forEach((region, regional) -> regional.scaling().ifPresent(scaling -> {
-                    Optional<Scale> scale = Optional.ofNullable(scales.get(region));
-                    int needed = Math.min(shifts.instancesForFailback(application, region), scaling.max());
-                    if (needed > regional.nodes()) {
-                        changes.add(new Scale(
-                                id,
-                                region,
-                                needed,
-                                view.now(),
-                                "preparing for failback",
-                                scale.map(Scale::version).orElse(Revision.NONE)));
-                        return;
-                    }
-                    Integer kubernetesCount = kubernetesCounts.get(new ScalingKey(id, region));
-                    if (kubernetesCount != null) {
-                        adoptKubernetesCount(view.now(), application, region, kubernetesCount, scale, shifts)
-                                .ifPresent(changes::add);
-                        return;
-                    }
-                    List<NodeId> running = instances.stream()
-                            .filter(instance ->
-                                    instance.region().equals(region) && instance.state() == Instance.State.RUNNING)
-                            .map(Instance::node)
-                            .toList();
-                    ScalingInputs inputs = new ScalingInputs(
-                            view.now(),
-                            regional.nodes(),
-                            (int) clusterSnapshot.stream()
-                                    .flatMap(cluster -> cluster.nodes().stream().filter(cluster::couldTakeTraffic))
-                                    .filter(node -> node.region().equals(region))
-                                    .count(),
-                            scale.map(Scale::since).orElse(Instant.EPOCH),
-                            now.of(id, region).perSecond() + shifts.incomingRate(application, region, now),
-                            now.coverage() == TrafficRates.Coverage.COMPLETE,
-                            shifts.growthFactor(application, region),
-                            now.of(id, region).meanLatency(),
-                            cpu.apply(running),
-                            shifts.receivesFullTraffic(id, region));
-                    ScalingDecider.Decision decision = deciders.computeIfAbsent(
-                                    new ScalingKey(id, region), _ -> new ScalingDecider())
-                            .decide(scaling, inputs);
-                    decision.reason()
-                            .ifPresent(reason -> changes.add(new Scale(
-                                    id,
-                                    region,
-                                    decision.nodes(),
-                                    view.now(),
-                                    reason,
-                                    scale.map(Scale::version).orElse(Revision.NONE))));
-                }));
-        return changes;
+            Map<RegionId, Integer> kubernetesCounts) {
+        WorkloadSnapshot snapshot = workload.snapshot();
+        ClusterId id = snapshot.cluster();
+        Application application = snapshot.deployedApplication().orElseThrow().application();
+        ApplicationSettings.RegionSettings regional =
+                Objects.requireNonNull(application.settings().regions().get(region));
+        Scaling scaling = regional.scaling().orElseThrow();
+        Optional<Scale> scale = workload.scales().stream()
+                .filter(each -> each.region().equals(region))
+                .findAny();
+        Revision version = scale.map(Scale::version).orElse(Revision.NONE);
+        int needed = Math.min(
+                shifts.instancesForFailback(application, workload.declared().orElseThrow(), region), scaling.max());
+        if (needed > regional.nodes()) {
+            return Optional.of(new Scale(id, region, needed, now, "preparing for failback", version));
+        }
+        Optional<RegionPreference> order = snapshot.clusterSnapshot()
+                .flatMap(cluster -> cluster.cluster().settings().balancing().regions());
+        double growth = shifts.growthFactor(application, order, region);
+        Integer kubernetesCount = kubernetesCounts.get(region);
+        if (kubernetesCount != null) {
+            return adoptKubernetesCount(now, application, region, kubernetesCount, scale, growth, shifts);
+        }
+        List<NodeId> running = snapshot.instances().stream()
+                .filter(instance -> instance.region().equals(region) && instance.state() == Instance.State.RUNNING)
+                .map(Instance::node)
+                .toList();
+        TrafficRates rates = traffic.get();
+        ScalingInputs inputs = new ScalingInputs(
+                now,
+                regional.nodes(),
+                (int) snapshot.clusterSnapshot().stream()
+                        .flatMap(cluster -> cluster.nodes().stream().filter(cluster::couldTakeTraffic))
+                        .filter(node -> node.region().equals(region))
+                        .count(),
+                scale.map(Scale::since).orElse(Instant.EPOCH),
+                rates.of(id, region).perSecond() + shifts.incomingRate(application, order, region, rates),
+                rates.coverage() == TrafficRates.Coverage.COMPLETE,
+                growth,
+                rates.of(id, region).meanLatency(),
+                cpu.apply(running),
+                shifts.receivesFullTraffic(id, region));
+        ScalingDecider.Decision decision =
+                deciders.computeIfAbsent(region, _ -> new ScalingDecider()).decide(scaling, inputs);
+        return decision.reason().map(reason -> new Scale(id, region, decision.nodes(), now, reason, version));
     }
 }

@@ -10,7 +10,6 @@ import dev.holdfast.region.model.deployment.Rollout;
 import dev.holdfast.region.rollout.ReleaseStats;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes request statistics per release since the current step started in each region. Gateway counters are
+ * Computes the request statistics of one application per release since the current step started. Gateway counters are
  * cumulative, so the baseline is the first report that this replica receives during the step. Not thread-safe.
  */
 final class CanaryMetrics {
@@ -72,7 +71,7 @@ final class CanaryMetrics {
                 stats.put(region, inStep);
             }
         });
-        baselines.keySet().removeIf(step -> step.deployment().equals(deployment.id()) && !activeSteps.contains(step));
+        baselines.keySet().removeIf(step -> !activeSteps.contains(step));
         return stats;
     }
 
@@ -86,11 +85,6 @@ final class CanaryMetrics {
         Map<String, Map<NodeId, NodeTrafficView>> baseline = baselines.computeIfAbsent(step, _ -> new HashMap<>());
         traffic.forEach(baseline::putIfAbsent);
         return baseline;
-    }
-
-    /** Discards the baselines of all other deployments. */
-    void retainOnly(Collection<DeploymentId> deployments) {
-        baselines.keySet().removeIf(step -> !deployments.contains(step.deployment()));
     }
 
     private static Map<Long, ReleaseStats> aggregate(

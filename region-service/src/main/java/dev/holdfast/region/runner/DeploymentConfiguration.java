@@ -7,10 +7,9 @@ import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Leases;
-import dev.holdfast.platform.store.RenewingLease;
 import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.host.HostAgentClients;
 import dev.holdfast.region.kubernetes.KubernetesDeployer;
@@ -18,10 +17,8 @@ import dev.holdfast.region.kubernetes.KubernetesSettings;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -35,9 +32,6 @@ import org.springframework.web.client.RestClient;
 @Import(ServiceDiscoveryConfiguration.class)
 @EnableConfigurationProperties({DeploymentSettings.class, AccessSettings.class, KubernetesSettings.class})
 class DeploymentConfiguration {
-
-    /** How long deployments stall after the replica that holds the lease crashes. */
-    private static final Duration LEASE_TIME_TO_LIVE = Duration.ofSeconds(3);
 
     /** Five base-36 characters give about 60 million distinct suffixes. */
     private static final int SUFFIX_LENGTH = 5;
@@ -84,9 +78,8 @@ class DeploymentConfiguration {
     }
 
     @Bean
-    WorkloadReconciler workloadReconciler(
-            ClusterStateStore store,
-            Leases leases,
+    Controller<?> workloadController(
+            ReconcilerRuntime runtime,
             ClusterStateReplica replica,
             HostDeployer hosts,
             KubernetesDeployer kubernetes,
@@ -95,19 +88,15 @@ class DeploymentConfiguration {
             WriteExecutor writeExecutor,
             DeploymentSettings settings) {
         SecureRandom random = new SecureRandom();
-        return new WorkloadReconciler(
-                        store,
-                        new RenewingLease(
-                                leases,
-                                "deployments",
-                                "region-service-" + UUID.randomUUID(),
-                                LEASE_TIME_TO_LIVE,
-                                System::nanoTime),
-                        new WorkloadReconciler.Dependencies(hosts, kubernetes, gateways, traffic::traffic),
-                        () -> suffix(random),
-                        settings.interval(),
-                        Thread.ofPlatform().name("deployments").factory())
-                .subscribeTo(replica, writeExecutor);
+        WorkloadReconciler reconciler = new WorkloadReconciler(
+                runtime,
+                new WorkloadReconciler.Dependencies(hosts, kubernetes, gateways, traffic::traffic),
+                () -> suffix(random),
+                settings.interval());
+        replica.onChange(_ -> reconciler.onStoreChanged());
+        // Do not wait for the state replica after a local write, because the client might be waiting for a rollback.
+        writeExecutor.onWrite(reconciler::onStoreChanged);
+        return reconciler.controller();
     }
 
     private static String suffix(SecureRandom random) {

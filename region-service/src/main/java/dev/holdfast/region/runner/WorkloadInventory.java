@@ -12,9 +12,10 @@ import dev.holdfast.region.model.deployment.Host;
 import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.model.deployment.PodSet;
 import dev.holdfast.region.model.deployment.Resources;
-import dev.holdfast.region.model.evacuation.Evacuation;
+import dev.holdfast.region.model.deployment.Scale;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
 import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -24,51 +25,106 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The state of all applications at one revision.
  *
- * @param snapshots one snapshot for each application that is deployed or still has instances
+ * @param workloads each application that is deployed or still has instances
+ * @param failures the applications that could not be loaded; their instances and pods are left as they are
  * @param hosts the desired instances of each host
  * @param pods the desired Kubernetes pods
  */
 record WorkloadInventory(
         Revision revision,
-        List<WorkloadSnapshot> snapshots,
+        Map<ClusterId, Workload> workloads,
+        Map<ClusterId, RuntimeException> failures,
+        Autoscaler.TrafficShifts shifts,
         List<HostDeployer.DesiredInstances> hosts,
         List<DesiredPods> pods) {
 
     private static final int MILLICORES_PER_CPU = 1000;
 
     WorkloadInventory {
-        snapshots = List.copyOf(snapshots);
+        workloads = Map.copyOf(workloads);
+        failures = Map.copyOf(failures);
         hosts = List.copyOf(hosts);
         pods = List.copyOf(pods);
+    }
+
+    /**
+     * One application.
+     *
+     * @param declared its settings before scaling; empty unless it is deployed with scaling enabled
+     * @param scales its stored instance counts
+     */
+    record Workload(WorkloadSnapshot snapshot, Optional<ApplicationSettings> declared, List<Scale> scales) {
+
+        static Workload of(StateView view, WorkloadSnapshot snapshot) {
+            Optional<ApplicationSettings> declared = snapshot.deployedApplication()
+                    .filter(deployed -> deployed.application().settings().regions().values().stream()
+                            .anyMatch(regional -> regional.scaling().isPresent()))
+                    .flatMap(_ -> view.resource(RegionResources.APPLICATION, snapshot.cluster()))
+                    .map(Application::settings);
+            return new Workload(
+                    snapshot,
+                    declared,
+                    declared.isPresent() ? Workloads.scalesOf(view, snapshot.cluster()) : List.of());
+        }
+    }
+
+    /** Returns the applications that are declared or still have instances or pods. */
+    static Set<ClusterId> applicationIds(StateView view) {
+        return applicationIds(view, view.resources(RegionResources.INSTANCE), view.resources(RegionResources.POD_SET));
+    }
+
+    private static Set<ClusterId> applicationIds(StateView view, List<Instance> instances, List<PodSet> podSets) {
+        return Stream.of(
+                        view.resources(RegionResources.APPLICATION).stream().map(Application::cluster),
+                        instances.stream().map(Instance::application),
+                        podSets.stream().map(PodSet::application))
+                .flatMap(Function.identity())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     static WorkloadInventory of(StateView view) {
         List<Host> hosts = view.resources(RegionResources.HOST);
         List<Instance> instances = view.resources(RegionResources.INSTANCE);
         List<PodSet> podSets = view.resources(RegionResources.POD_SET);
-        Set<ClusterId> clusters = new TreeSet<>();
-        Stream.of(
-                        view.resources(RegionResources.APPLICATION).stream().map(Application::cluster),
-                        instances.stream().map(Instance::application),
-                        podSets.stream().map(PodSet::application))
-                .flatMap(Function.identity())
-                .forEach(clusters::add);
-        List<WorkloadSnapshot> snapshots = clusters.stream()
-                .map(cluster -> WorkloadSnapshot.of(view, cluster, hosts, instances, podSets))
-                .filter(snapshot -> snapshot.deployedApplication().isPresent()
+        Map<ClusterId, Workload> workloads = new TreeMap<>();
+        Map<ClusterId, RuntimeException> failures = new HashMap<>();
+        Map<NodeId, InstanceSpec> specs = new HashMap<>();
+        for (ClusterId id : applicationIds(view, instances, podSets)) {
+            try {
+                WorkloadSnapshot snapshot = WorkloadSnapshot.of(view, id, hosts, instances, podSets);
+                snapshot.deployedApplication()
+                        .ifPresent(deployed -> snapshot.instances()
+                                .forEach(instance -> instanceSpec(instance, deployed)
+                                        .ifPresent(spec -> specs.put(instance.node(), spec))));
+                if (snapshot.deployedApplication().isPresent()
                         || !snapshot.instances().isEmpty()
-                        || !snapshot.pods().isEmpty())
-                .toList();
-        boolean movesTraffic = RegionResources.evacuations(view).stream().anyMatch(Evacuation::movesTraffic);
+                        || !snapshot.pods().isEmpty()) {
+                    workloads.put(id, Workload.of(view, snapshot));
+                }
+            } catch (RuntimeException e) {
+                // If the store itself has failed, the next query throws too.
+                failures.put(id, e);
+            }
+        }
+        Autoscaler.TrafficShifts shifts = Autoscaler.TrafficShifts.of(view);
+        List<WorkloadSnapshot> snapshots =
+                workloads.values().stream().map(Workload::snapshot).toList();
         return new WorkloadInventory(
-                view.revision(), snapshots, desiredInstances(hosts, snapshots), desiredPods(snapshots, movesTraffic));
+                view.revision(),
+                workloads,
+                failures,
+                shifts,
+                desiredInstances(hosts, instances, specs),
+                desiredPods(snapshots, shifts.movesTraffic()));
     }
 
     private static List<DesiredPods> desiredPods(List<WorkloadSnapshot> snapshots, boolean movesTraffic) {
@@ -107,22 +163,20 @@ record WorkloadInventory(
     }
 
     private static List<HostDeployer.DesiredInstances> desiredInstances(
-            List<Host> hosts, List<WorkloadSnapshot> snapshots) {
+            List<Host> hosts, List<Instance> instances, Map<NodeId, InstanceSpec> specs) {
         List<HostDeployer.DesiredInstances> desired = new ArrayList<>();
         for (Host host : hosts) {
             Map<NodeId, InstanceSpec> run = new HashMap<>();
             Set<NodeId> stop = new HashSet<>();
-            snapshots.forEach(snapshot -> snapshot.instances().stream()
+            instances.stream()
                     .filter(instance -> instance.host().equals(host.id()))
                     .forEach(instance -> {
                         if (instance.state() == Instance.State.STOPPING) {
                             stop.add(instance.node());
-                        } else {
-                            snapshot.deployedApplication()
-                                    .flatMap(deployedApplication -> instanceSpec(instance, deployedApplication))
-                                    .ifPresent(spec -> run.put(instance.node(), spec));
+                        } else if (specs.containsKey(instance.node())) {
+                            run.put(instance.node(), specs.get(instance.node()));
                         }
-                    }));
+                    });
             desired.add(new HostDeployer.DesiredInstances(host, run, stop));
         }
         return desired;

@@ -1,60 +1,83 @@
 package dev.holdfast.region.runner;
 
-import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
-import dev.holdfast.platform.store.RenewingLease;
-import dev.holdfast.platform.write.WriteExecutor;
 import dev.holdfast.region.kubernetes.KubernetesDeployer;
-import dev.holdfast.region.lease.LeasedReconciler;
 import dev.holdfast.region.load.TrafficRates;
 import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.rollout.WorkloadDecider;
 import dev.holdfast.region.rollout.WorkloadSnapshot;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the decisions of {@link WorkloadDecider}, on one replica at a time. All durable state is in the store, and
- * each decision is one transaction. A replica that takes over polls hosts and gateways again.
+ * Applies the decisions of {@link WorkloadDecider} and scales each application, on one replica at a time. All durable
+ * state is in the store, and each decision is one transaction. A replica that takes over polls hosts and gateways
+ * again. The controller has one worker, so keys share the inventory without locking.
  */
-final class WorkloadReconciler extends LeasedReconciler {
+final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
 
     private static final Logger log = LoggerFactory.getLogger(WorkloadReconciler.class);
+
+    private static final String NAME = "deployments";
+
+    /** How long deployments stall after the replica that holds the lease crashes. */
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(3);
+
+    private static final Key INVENTORY = new InventoryKey();
 
     private final ClusterStateStore store;
     private final HostDeployer hosts;
     private final KubernetesDeployer kubernetes;
     private final NodeTrafficPoller gateways;
-    private final Autoscaler autoscaler;
+    private final Supplier<TrafficRates> traffic;
     private final Supplier<String> suffixes;
     private final Duration interval;
-    private final CanaryMetrics canaryMetrics = new CanaryMetrics();
-    private final Map<ClusterId, Integer> unschedulable = new HashMap<>();
-    private @Nullable WorkloadInventory cached;
+    private final Controller<Key> controller;
+    private final Map<ClusterId, ApplicationState> applications = new HashMap<>();
 
-    /**
-     * The result of one store read.
-     *
-     * @param now the current time on the store clock
-     */
-    private record StoreState(WorkloadInventory workloadInventory, Instant now) {}
+    /** Counts the changes of the store. Nothing is read while the count stays the same. */
+    private final AtomicLong changes = new AtomicLong();
+
+    private Set<Key> keys = Set.of();
+    private long keysListedAt = -1;
+    private @Nullable Loaded loaded;
+
+    sealed interface Key {}
+
+    /** Loads the inventory and submits it to hosts and Kubernetes clusters, which applications share. */
+    private record InventoryKey() implements Key {}
+
+    private record ApplicationKey(ClusterId id) implements Key {}
+
+    /** An inventory, with the change count and the grant of the lease at which it was read. */
+    private record Loaded(WorkloadInventory inventory, long changes, long fencingToken) {}
+
+    /** The in-memory state of one application. */
+    private final class ApplicationState {
+        private final CanaryMetrics canaryMetrics = new CanaryMetrics();
+        private final Autoscaler autoscaler = new Autoscaler(traffic, hosts::cpuUsage);
+        private int unschedulable;
+    }
 
     /**
      * The external systems that the reconciler uses.
@@ -73,76 +96,122 @@ final class WorkloadReconciler extends LeasedReconciler {
      * @param suffixes generates a short, unique alphanumeric suffix for each new instance ID
      */
     WorkloadReconciler(
-            ClusterStateStore store,
-            RenewingLease lease,
-            Dependencies dependencies,
-            Supplier<String> suffixes,
-            Duration interval,
-            ThreadFactory threads) {
-        super(lease, threads);
-        this.store = store;
+            ReconcilerRuntime runtime, Dependencies dependencies, Supplier<String> suffixes, Duration interval) {
+        this.store = runtime.store();
         this.hosts = dependencies.hosts();
         this.kubernetes = dependencies.kubernetes();
         this.gateways = dependencies.gateways();
-        this.autoscaler = new Autoscaler(dependencies.traffic(), hosts::cpuUsage, kubernetes::observedPods);
+        this.traffic = dependencies.traffic();
         this.suffixes = suffixes;
         this.interval = interval;
+        this.controller = runtime.controller(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
     }
 
-    /**
-     * Triggers reconciliation on every state change, and immediately after a write on this replica, because clients
-     * might be waiting for a rollback.
-     */
-    WorkloadReconciler subscribeTo(ClusterStateReplica replica, WriteExecutor writeExecutor) {
-        replica.onChange(state -> wakeUp());
-        writeExecutor.onWrite(this::wakeUp);
-        return this;
+    Controller<Key> controller() {
+        return controller;
+    }
+
+    /** Reloads the inventory and reconciles all applications as soon as possible. Thread-safe. */
+    void onStoreChanged() {
+        changes.incrementAndGet();
+        controller.refreshKeys();
+        controller.wake(INVENTORY);
     }
 
     @Override
-    protected Duration reconcile() {
-        runAndLogErrors("deployment reconciliation", this::reconcileAll);
+    public Set<Key> keys() {
+        long current = changes.get();
+        // A replica without the lease needs keys only to compete for it, so outdated ones are sufficient.
+        if (current != keysListedAt && (keys.isEmpty() || controller.owns(INVENTORY))) {
+            Set<ClusterId> ids = store.read(WorkloadInventory::applicationIds);
+            keys = ids.stream()
+                    .<Key>flatMap(id -> Stream.of(INVENTORY, new ApplicationKey(id)))
+                    .collect(Collectors.toSet());
+            keysListedAt = current;
+        }
+        return keys;
+    }
+
+    @Override
+    public Optional<String> leaseName(Key key) {
+        return Optional.of(NAME);
+    }
+
+    @Override
+    public Duration reconcile(Key key, ReconcileContext context) {
+        switch (key) {
+            case InventoryKey _ -> refreshInventory(context);
+            case ApplicationKey(ClusterId id) -> reconcileApplication(id, context);
+        }
         return interval;
     }
 
-    /** Reconciles all applications once. Propagates store exceptions. */
-    void reconcileAll() {
-        StoreState state = readStoreState();
-        WorkloadInventory workloadInventory = state.workloadInventory();
-        cached = workloadInventory;
-        Optional<Lease> held = lease().current();
-        if (held.isEmpty() || workloadInventory.snapshots().isEmpty()) {
-            // Discard cached observations, which would be stale by the time this replica needs them again.
-            hosts.submit(List.of());
-            kubernetes.submit(List.of(), () -> false);
-            gateways.poll(List.of());
-            return;
+    @Override
+    public void release(Key key) {
+        switch (key) {
+            case ApplicationKey(ClusterId id) -> applications.remove(id);
+            case InventoryKey _ -> {
+                // Observations would be stale by the time this replica needs them again.
+                loaded = null;
+                hosts.submit(List.of());
+                kubernetes.submit(List.of(), () -> false);
+                gateways.poll(List.of());
+            }
         }
-        hosts.submit(workloadInventory.hosts());
-        kubernetes.submit(workloadInventory.pods(), () -> lease().current().isPresent());
-        gateways.poll(workloadInventory.snapshots().stream()
+    }
+
+    /** Returns the inventory unless another replica can have held the lease since it was read. */
+    private Optional<Loaded> loaded(ReconcileContext context) {
+        return Optional.ofNullable(loaded)
+                .filter(last -> last.fencingToken() == context.lease().fencingToken());
+    }
+
+    private WorkloadInventory refreshInventory(ReconcileContext context) {
+        long current = changes.get();
+        Optional<Loaded> before = loaded(context);
+        WorkloadInventory inventory = before.filter(last -> last.changes() == current)
+                .map(Loaded::inventory)
+                .orElseGet(() -> reload(before.map(Loaded::inventory)));
+        loaded = new Loaded(inventory, current, context.lease().fencingToken());
+        hosts.submit(inventory.workloads().isEmpty() ? List.of() : inventory.hosts());
+        kubernetes.submit(inventory.pods(), () -> controller.holdsLease(INVENTORY));
+        gateways.poll(inventory.workloads().values().stream()
+                .map(WorkloadInventory.Workload::snapshot)
                 .filter(WorkloadReconciler::needsGatewayTraffic)
                 .map(WorkloadSnapshot::cluster)
                 .toList());
-        canaryMetrics.retainOnly(workloadInventory.snapshots().stream()
-                .flatMap(snapshot -> snapshot.deployedApplication().stream())
-                .map(deployed -> deployed.newest().id())
-                .collect(Collectors.toSet()));
-        Set<HostId> lostHosts = hosts.lostHosts();
-        Set<NodeId> stoppedInstances = hosts.stoppedInstances();
-        workloadInventory
-                .snapshots()
-                .forEach(snapshot -> reconcileApplication(
-                        snapshot.withObservation(state.now(), observe(snapshot, lostHosts, stoppedInstances)),
-                        held.get()));
-        autoscaler.scale(workloadInventory, store, held.get());
+        return inventory;
     }
 
-    private StoreState readStoreState() {
-        WorkloadInventory before = cached;
-        return store.read(view -> new StoreState(
-                before != null && before.revision().equals(view.revision()) ? before : WorkloadInventory.of(view),
-                view.now()));
+    private WorkloadInventory reload(Optional<WorkloadInventory> before) {
+        WorkloadInventory inventory =
+                store.read(view -> before.filter(last -> last.revision().equals(view.revision())
+                                && last.failures().isEmpty())
+                        .orElseGet(() -> WorkloadInventory.of(view)));
+        inventory.workloads().keySet().forEach(id -> controller.wake(new ApplicationKey(id)));
+        return inventory;
+    }
+
+    private void reconcileApplication(ClusterId id, ReconcileContext context) {
+        WorkloadInventory inventory = loaded(context).map(Loaded::inventory).orElseGet(() -> refreshInventory(context));
+        RuntimeException failure = inventory.failures().get(id);
+        if (failure != null) {
+            changes.incrementAndGet();
+            throw new IllegalStateException("cannot load application " + id, failure);
+        }
+        WorkloadInventory.Workload workload = inventory.workloads().get(id);
+        if (workload == null) {
+            return;
+        }
+        ApplicationState state = applications.computeIfAbsent(id, _ -> new ApplicationState());
+        WorkloadSnapshot snapshot =
+                workload.snapshot().withObservation(context.now(), observe(workload.snapshot(), state.canaryMetrics));
+        WorkloadDecider.Decision expected = decide(snapshot);
+        warnIfUnschedulable(id, expected, state);
+        if (expected.hasChanges()) {
+            commit(snapshot, context);
+        }
+        state.autoscaler.scale(workload, inventory.shifts(), snapshot.observed().pods(), context);
     }
 
     /** Returns whether instances are draining or a release is being evaluated on its responses. */
@@ -153,16 +222,15 @@ final class WorkloadReconciler extends LeasedReconciler {
                         .isPresent();
     }
 
-    private WorkloadSnapshot.ObservedWorkload observe(
-            WorkloadSnapshot snapshot, Set<HostId> lostHosts, Set<NodeId> stoppedInstances) {
+    private WorkloadSnapshot.ObservedWorkload observe(WorkloadSnapshot snapshot, CanaryMetrics canaryMetrics) {
         Set<NodeId> draining = snapshot.instances().stream()
                 .filter(instance -> instance.state() == Instance.State.DRAINING)
                 .map(Instance::node)
                 .collect(Collectors.toSet());
         return new WorkloadSnapshot.ObservedWorkload(
-                lostHosts,
+                hosts.lostHosts(),
                 gateways.drainedNodes(snapshot.cluster(), draining),
-                stoppedInstances,
+                hosts.stoppedInstances(),
                 snapshot.deployedApplication()
                         .map(deployed -> canaryMetrics.statsSinceStepStart(
                                 deployed.newest(), nodes(snapshot), gateways.traffic(snapshot.cluster())))
@@ -176,15 +244,11 @@ final class WorkloadReconciler extends LeasedReconciler {
                 .orElse(List.of());
     }
 
-    private void reconcileApplication(WorkloadSnapshot snapshot, Lease held) {
-        WorkloadDecider.Decision expected = decide(snapshot);
-        warnIfUnschedulable(snapshot.cluster(), expected);
-        if (!expected.hasChanges()) {
-            return;
-        }
-        // Decide again within the transaction, because the state can have changed since it was read.
-        Optional<String> event = store.change(change -> {
-            change.requireLease(held);
+    /** Decides again within the transaction, because the state can have changed since it was read. */
+    private void commit(WorkloadSnapshot snapshot, ReconcileContext context) {
+        // The next refresh must not depend on the state replica to notice this change.
+        changes.incrementAndGet();
+        Optional<String> event = context.change(change -> {
             WorkloadSnapshot newest = WorkloadSnapshot.of(change, snapshot.cluster(), snapshot.observed());
             WorkloadDecider.Decision decision = decide(newest);
             return decision.hasChanges()
@@ -200,12 +264,14 @@ final class WorkloadReconciler extends LeasedReconciler {
     }
 
     /** Warns whenever the count changes. An operator must add hosts or free capacity. */
-    private void warnIfUnschedulable(ClusterId cluster, WorkloadDecider.Decision decision) {
+    private static void warnIfUnschedulable(
+            ClusterId cluster, WorkloadDecider.Decision decision, ApplicationState state) {
         int missing = decision.unschedulable().values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();
-        Integer before = missing == 0 ? unschedulable.remove(cluster) : unschedulable.put(cluster, missing);
-        if (missing > 0 && (before == null || before != missing)) {
+        int before = state.unschedulable;
+        state.unschedulable = missing;
+        if (missing > 0 && before != missing) {
             log.warn(
                     "{} instances of application {} are unschedulable because no host has capacity: {}",
                     missing,

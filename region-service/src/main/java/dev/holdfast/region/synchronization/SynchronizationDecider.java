@@ -3,10 +3,8 @@ package dev.holdfast.region.synchronization;
 import dev.holdfast.model.state.ClusterState;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Decides which joining nodes are marked as synchronized and which need a hook call first. Pure. */
 final class SynchronizationDecider {
@@ -50,19 +48,13 @@ final class SynchronizationDecider {
     /** Bounds the delay that a missed wake-up can cause. */
     static final Duration MAX_REQUEUE_DELAY = Duration.ofSeconds(1);
 
-    /** Returns the joining nodes in {@code state}. */
-    static List<JoiningNode> joiningNodes(ClusterState state) {
-        return state.clusters().values().stream()
-                .flatMap(SynchronizationDecider::joiningNodes)
-                .sorted(Comparator.comparing(JoiningNode::id))
-                .toList();
-    }
-
-    private static Stream<JoiningNode> joiningNodes(ClusterState.ClusterSnapshot clusterSnapshot) {
+    /** Returns the joining nodes of a cluster, ordered by ID. */
+    static List<JoiningNode> joiningNodes(ClusterState.ClusterSnapshot clusterSnapshot) {
         return clusterSnapshot.nodes().stream()
                 .flatMap(node ->
                         JoiningNode.of(node, clusterSnapshot.cluster().settings(), clusterSnapshot.healthOf(node.id()))
-                                .stream());
+                                .stream())
+                .toList();
     }
 
     static Decision decide(Snapshot snapshot) {

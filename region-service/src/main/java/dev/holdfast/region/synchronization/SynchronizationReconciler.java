@@ -1,11 +1,12 @@
 package dev.holdfast.region.synchronization;
 
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.Lease;
-import dev.holdfast.platform.store.LeaseLostException;
-import dev.holdfast.platform.store.RenewingLease;
-import dev.holdfast.platform.store.StoreException;
-import dev.holdfast.region.lease.LeasedReconciler;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.region.synchronization.SynchronizationDecider.Attempt;
 import dev.holdfast.region.synchronization.SynchronizationDecider.Decision;
 import java.time.Duration;
@@ -17,15 +18,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the decisions of {@link SynchronizationDecider} as the cluster state changes, on one replica at a time. Its
- * in-memory state is disposable: after a lease change, the new holder calls every hook again.
+ * Applies the decisions of {@link SynchronizationDecider} to each cluster that has joining nodes, on one replica at a
+ * time. Its in-memory state is disposable: after a lease change, the new holder calls every hook again.
  */
-final class SynchronizationReconciler extends LeasedReconciler {
+final class SynchronizationReconciler implements Reconciler<ClusterId> {
 
     /** Many nodes can join at once, and each hook call uses a connection. */
     static final int MAX_CONCURRENT_HOOK_CALLS = 64;
@@ -35,136 +38,129 @@ final class SynchronizationReconciler extends LeasedReconciler {
 
     private static final Logger log = LoggerFactory.getLogger(SynchronizationReconciler.class);
 
-    /** Gives the state replica time to reflect the outcome of a mark. Also the retry delay after a store failure. */
+    private static final ControllerOptions OPTIONS = new ControllerOptions(
+            "synchronization", 1, Duration.ofSeconds(5), SynchronizationDecider.MAX_REQUEUE_DELAY);
+
+    /** Gives the state replica time to reflect the outcome of a mark. */
     private static final Duration MARK_RETRY_DELAY = Duration.ofMillis(500);
 
-    private final ClusterStateReplica replica;
+    private final Supplier<ClusterState> state;
     private final SynchronizationHookClient hooks;
-    private final SynchronizationRecorder recorder;
     private final ThreadFactory threads;
     private final LongSupplier nanoClock;
-
-    private final Map<JoiningNode, Attempt> attempts = new ConcurrentHashMap<>();
-    private final Map<JoiningNode, String> reasons = new ConcurrentHashMap<>();
+    private final Controller<ClusterId> controller;
+    private final Map<ClusterId, Progress> progress = new ConcurrentHashMap<>();
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_HOOK_CALLS);
 
+    /** The progress of the joining nodes of one cluster. Hook calls update it from their own threads. */
+    private static final class Progress {
+        private final Map<JoiningNode, Attempt> attempts = new ConcurrentHashMap<>();
+        private final Map<JoiningNode, String> pendingReasons = new ConcurrentHashMap<>();
+
+        /** The hook responses of nodes that are synchronized but not marked yet. */
+        private final Map<JoiningNode, String> confirmed = new ConcurrentHashMap<>();
+
+        void retainOnly(Set<JoiningNode> nodes) {
+            attempts.keySet().retainAll(nodes);
+            pendingReasons.keySet().retainAll(nodes);
+            confirmed.keySet().retainAll(nodes);
+        }
+    }
+
     SynchronizationReconciler(
-            ClusterStateReplica replica,
-            RenewingLease lease,
+            ReconcilerRuntime runtime,
+            Supplier<ClusterState> state,
             SynchronizationHookClient hooks,
-            SynchronizationRecorder recorder,
-            ThreadFactory threads,
-            LongSupplier nanoClock) {
-        super(lease, threads);
-        this.replica = replica;
+            ThreadFactory threads) {
+        this.state = state;
         this.hooks = hooks;
-        this.recorder = recorder;
         this.threads = threads;
-        this.nanoClock = nanoClock;
-        replica.onChange(state -> wakeUp());
+        this.nanoClock = runtime.nanoClock();
+        this.controller = runtime.controller(OPTIONS, this);
+    }
+
+    Controller<ClusterId> controller() {
+        return controller;
     }
 
     @Override
-    protected Duration reconcile() {
-        try {
-            return reconcileAll();
-        } catch (RuntimeException e) {
-            log.error("node synchronization failed unexpectedly and will be retried", e);
-            return SynchronizationDecider.MAX_REQUEUE_DELAY;
-        }
+    public Set<ClusterId> keys() {
+        return state.get().clusters().values().stream()
+                .filter(cluster -> !SynchronizationDecider.joiningNodes(cluster).isEmpty())
+                .map(cluster -> cluster.cluster().id())
+                .collect(Collectors.toSet());
     }
 
-    /** Reconciles all joining nodes once, and returns the delay until the next reconciliation. */
-    Duration reconcileAll() {
-        List<JoiningNode> joining = SynchronizationDecider.joiningNodes(replica.state());
-        Set<JoiningNode> present = Set.copyOf(joining);
-        attempts.keySet().removeIf(node -> !present.contains(node));
-        reasons.keySet().retainAll(present);
-        if (joining.isEmpty()) {
-            return SynchronizationDecider.MAX_REQUEUE_DELAY;
-        }
-        try {
-            Optional<Lease> held = lease().current();
-            if (held.isEmpty()) {
-                attempts.clear();
-                return SynchronizationDecider.MAX_REQUEUE_DELAY;
-            }
-            Decision decision = SynchronizationDecider.decide(new SynchronizationDecider.Snapshot(
-                    joining, attempts, nanoClock.getAsLong(), permits.availablePermits()));
-            markAll(decision.toMark());
-            decision.toCall().forEach(node -> callHook(node, held.get()));
-            return decision.requeueAfter();
-        } catch (StoreException e) {
-            log.warn("node synchronization is delayed by a cluster-state store error", e);
-            return SynchronizationDecider.MAX_REQUEUE_DELAY;
-        }
+    @Override
+    public Optional<String> leaseName(ClusterId cluster) {
+        return Optional.of(OPTIONS.name());
     }
 
-    private void callHook(JoiningNode node, Lease held) {
+    @Override
+    public Duration reconcile(ClusterId cluster, ReconcileContext context) {
+        List<JoiningNode> joining = Optional.ofNullable(state.get().clusters().get(cluster))
+                .map(SynchronizationDecider::joiningNodes)
+                .orElse(List.of());
+        Progress current = progress.computeIfAbsent(cluster, _ -> new Progress());
+        current.retainOnly(Set.copyOf(joining));
+        current.confirmed.forEach((node, response) -> {
+            // Removed first, so that the hook is called again if the transaction fails.
+            current.confirmed.remove(node);
+            mark(List.of(node), response, current, context);
+        });
+        Decision decision = SynchronizationDecider.decide(new SynchronizationDecider.Snapshot(
+                joining, current.attempts, nanoClock.getAsLong(), permits.availablePermits()));
+        decision.toMark().stream()
+                .gather(Gatherers.windowFixed(MARK_BATCH_SIZE))
+                .forEach(batch -> mark(batch, "it passes its health checks", current, context));
+        decision.toCall().forEach(node -> callHook(node, current));
+        return decision.requeueAfter();
+    }
+
+    @Override
+    public void release(ClusterId cluster) {
+        progress.remove(cluster);
+    }
+
+    private void callHook(JoiningNode node, Progress current) {
         if (!permits.tryAcquire()) {
             return;
         }
-        attempts.put(node, new Attempt.InFlight());
-        JoiningNode.HookRequest hookRequest = node.hookRequest().orElseThrow();
+        current.attempts.put(node, new Attempt.InFlight());
+        JoiningNode.HookRequest request = node.hookRequest().orElseThrow();
         threads.newThread(() -> {
                     try {
-                        SynchronizationHookClient.Result result = hooks.call(hookRequest);
+                        SynchronizationHookClient.Result result = hooks.call(request);
                         if (result.isSynchronized()) {
-                            tryMark(List.of(node), held, result.detail(), hookRequest.interval());
-                        } else {
-                            logPendingReason(node, result.detail());
+                            current.confirmed.put(node, result.detail());
+                        } else if (!result.detail().equals(current.pendingReasons.put(node, result.detail()))) {
+                            log.info(
+                                    "node {} of cluster {} is not synchronized yet: {}",
+                                    node.id(),
+                                    node.cluster(),
+                                    result.detail());
                         }
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     } finally {
                         permits.release();
-                        scheduleRetry(node, hookRequest.interval());
-                        wakeUp();
+                        current.attempts.put(node, retryAfter(request.interval()));
+                        // Any cluster can be waiting for the permit.
+                        controller.wakeAll();
                     }
                 })
                 .start();
     }
 
-    /**
-     * Marks the nodes in batches, checking the lease before each batch. The next reconciliation handles any remainder.
-     */
-    private void markAll(List<JoiningNode> nodes) {
-        for (List<JoiningNode> batch :
-                nodes.stream().gather(Gatherers.windowFixed(MARK_BATCH_SIZE)).toList()) {
-            Optional<Lease> held = lease().current();
-            if (held.isEmpty() || !tryMark(batch, held.get(), "it passes its health checks", MARK_RETRY_DELAY)) {
-                return;
-            }
-        }
+    private void mark(List<JoiningNode> nodes, String detail, Progress current, ReconcileContext context) {
+        List<JoiningNode> marked =
+                context.change(change -> SynchronizationRecorder.markSynchronized(change, nodes, detail));
+        marked.forEach(
+                node -> log.info("node {} of cluster {} is synchronized: {}", node.id(), node.cluster(), detail));
+        nodes.forEach(node -> current.attempts.put(node, retryAfter(MARK_RETRY_DELAY)));
     }
 
-    /** Returns whether the transaction succeeded. If it did not, further batches would fail too. */
-    private boolean tryMark(List<JoiningNode> nodes, Lease held, String detail, Duration retryDelay) {
-        try {
-            recorder.markSynchronized(nodes, held, detail)
-                    .forEach(node ->
-                            log.info("node {} of cluster {} is synchronized: {}", node.id(), node.cluster(), detail));
-            return true;
-        } catch (LeaseLostException e) {
-            lease().invalidate();
-            log.info("node synchronization stopped because another replica holds the lease");
-            return false;
-        } catch (StoreException e) {
-            log.warn("failed to mark {} nodes as synchronized; will retry", nodes.size(), e);
-            return false;
-        } finally {
-            nodes.forEach(node -> scheduleRetry(node, retryDelay));
-        }
-    }
-
-    private void scheduleRetry(JoiningNode node, Duration delay) {
-        attempts.put(node, new Attempt.NotBefore(nanoClock.getAsLong() + delay.toNanos()));
-    }
-
-    /** Logs why a node is not yet synchronized, whenever the reason changes. */
-    private void logPendingReason(JoiningNode node, String reason) {
-        if (!reason.equals(reasons.put(node, reason))) {
-            log.info("node {} of cluster {} is not synchronized yet: {}", node.id(), node.cluster(), reason);
-        }
+    private Attempt retryAfter(Duration delay) {
+        return new Attempt.NotBefore(nanoClock.getAsLong() + delay.toNanos());
     }
 }

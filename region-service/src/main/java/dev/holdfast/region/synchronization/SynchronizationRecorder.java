@@ -4,8 +4,7 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,36 +16,29 @@ final class SynchronizationRecorder {
 
     private static final String ACTOR = "region-service";
 
-    private final ClusterStateStore store;
-
-    SynchronizationRecorder(ClusterStateStore store) {
-        this.store = store;
-    }
+    private SynchronizationRecorder() {}
 
     /**
-     * Marks the nodes in one transaction. Skips nodes whose address, incarnation or other relevant state has changed.
+     * Marks the nodes. Skips nodes whose address, incarnation or other relevant state has changed.
      *
      * @param joining a batch small enough not to delay other transactions
      * @param detail the evidence that the nodes are synchronized
      * @return the nodes that were marked
      */
-    List<JoiningNode> markSynchronized(List<JoiningNode> joining, Lease lease, String detail) {
-        return store.change(change -> {
-            change.requireLease(lease);
-            List<NodeId> ids = joining.stream().map(JoiningNode::id).toList();
-            Map<JoiningNode, Node> unchanged = new LinkedHashMap<>();
-            for (Node node : change.nodes(ids)) {
-                asJoining(change, node).filter(joining::contains).ifPresent(matched -> unchanged.put(matched, node));
-            }
-            unchanged.forEach((matched, node) -> change.record(event(matched, node, detail)));
-            if (!unchanged.isEmpty()) {
-                change.putNodes(unchanged.entrySet().stream()
-                        .map(matched -> matched.getValue()
-                                .withSynchronizedIn(Optional.of(matched.getKey().incarnation())))
-                        .toList());
-            }
-            return List.copyOf(unchanged.keySet());
-        });
+    static List<JoiningNode> markSynchronized(StateChange change, List<JoiningNode> joining, String detail) {
+        List<NodeId> ids = joining.stream().map(JoiningNode::id).toList();
+        Map<JoiningNode, Node> unchanged = new LinkedHashMap<>();
+        for (Node node : change.nodes(ids)) {
+            asJoining(change, node).filter(joining::contains).ifPresent(matched -> unchanged.put(matched, node));
+        }
+        unchanged.forEach((matched, node) -> change.record(event(matched, node, detail)));
+        if (!unchanged.isEmpty()) {
+            change.putNodes(unchanged.entrySet().stream()
+                    .map(matched -> matched.getValue()
+                            .withSynchronizedIn(Optional.of(matched.getKey().incarnation())))
+                    .toList());
+        }
+        return List.copyOf(unchanged.keySet());
     }
 
     private static JournalEntry event(JoiningNode joining, Node node, String detail) {

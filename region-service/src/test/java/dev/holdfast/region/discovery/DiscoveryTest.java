@@ -9,18 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.RenewingLease;
-import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.InstrumentedStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.kubernetes.KubernetesLabels;
 import dev.holdfast.region.kubernetes.KubernetesSettings;
@@ -32,14 +29,13 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +52,7 @@ class DiscoveryTest {
 
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(new SettableClock());
 
-    private final Set<ClusterId> failingClusters = ConcurrentHashMap.newKeySet();
+    private final InstrumentedStore instrumented = new InstrumentedStore(store);
 
     @SuppressWarnings("NullAway.Init") // Injected by the extension.
     private KubernetesClient client;
@@ -74,18 +70,18 @@ class DiscoveryTest {
             return change.put(node("by-hand", "shop", "eu", "a"));
         });
         reconciler = new DiscoveryReconciler(
-                new FailingStore(store, failingClusters),
+                new ReconcilerRuntime(instrumented, store, "me", System::nanoTime, new SimpleMeterRegistry()),
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
-                new RenewingLease(store, "discovery", "me", Duration.ofMinutes(1), System::nanoTime),
                 changed -> List.of(new EndpointSliceWatcher(new RegionId("eu"), client, Optional.empty(), changed)),
-                Duration.ofMillis(200),
-                Thread.ofVirtual().factory());
+                Duration.ofMillis(200));
         reconciler.start();
+        reconciler.controller().start();
     }
 
     @AfterEach
     void stop() {
-        reconciler.stop();
+        reconciler.controller().stop();
+        reconciler.close();
     }
 
     private static Endpoint pod(String name, String address, boolean terminating) {
@@ -180,7 +176,11 @@ class DiscoveryTest {
         List<ClusterId> clusters = List.copyOf(store.<ClusterState>read(ClusterStateReplica::readAll)
                 .clusters()
                 .keySet());
-        failingClusters.add(clusters.getFirst());
+        instrumented.beforeCommit(change -> {
+            if (change.nodesOf(clusters.getFirst()).stream().anyMatch(KubernetesLabels::isDiscovered)) {
+                throw new IllegalStateException("refused");
+            }
+        });
 
         publishSlice("web-1", clusters.getFirst().value(), pod("web-x1", "10.1.0.1", false));
         publishSlice("web-2", clusters.getLast().value(), pod("web-x2", "10.1.0.2", false));
@@ -213,42 +213,5 @@ class DiscoveryTest {
                         new RegionId("eu-1"),
                         new KubernetesSettings.ClusterAccess(
                                 Optional.of(new File("/run/eu/kubeconfig")), Optional.empty())));
-    }
-
-    /** A store that fails to persist discovered nodes of the given clusters. */
-    private record FailingStore(ClusterStateStore store, Set<ClusterId> failingClusters) implements ClusterStateStore {
-
-        @Override
-        public <T> T read(Function<? super StateView, ? extends T> query) {
-            return store.read(query);
-        }
-
-        @Override
-        public <T> T change(Function<? super StateChange, ? extends T> work) {
-            return store.change(change -> {
-                T done = work.apply(change);
-                if (change.nodes().stream()
-                        .anyMatch(node ->
-                                KubernetesLabels.isDiscovered(node) && failingClusters.contains(node.cluster()))) {
-                    throw new IllegalStateException("refused");
-                }
-                return done;
-            });
-        }
-
-        @Override
-        public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
-            return store.dryRun(work);
-        }
-
-        @Override
-        public Revision awaitChangeAfter(Revision held, Duration atMost) throws InterruptedException {
-            return store.awaitChangeAfter(held, atMost);
-        }
-
-        @Override
-        public long connectionCount() {
-            return store.connectionCount();
-        }
     }
 }

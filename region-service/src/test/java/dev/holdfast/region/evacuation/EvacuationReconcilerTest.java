@@ -23,10 +23,13 @@ import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Limits;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.RenewingLease;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.InstrumentedStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import dev.holdfast.region.model.deployment.Application;
@@ -39,6 +42,7 @@ import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RoutingControlService;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +53,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.ResourceAccessException;
 
 /** Uses three regions, each with two nodes and one observer, and a manual clock. */
@@ -63,6 +69,7 @@ class EvacuationReconcilerTest {
 
     private final SettableClock clock = new SettableClock();
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
+    private final InstrumentedStore instrumented = new InstrumentedStore(store);
     private final Set<String> down = new HashSet<>();
     /**
      * Requests per second that the gateway of each region forwards. The gateway of an unlisted region does not respond.
@@ -72,11 +79,11 @@ class EvacuationReconcilerTest {
     private final Map<String, Long> forwarded = new HashMap<>();
     private Map<String, RegionTrafficApi> gateways = Map.of();
     private int replicas;
-    private EvacuationReconciler reconciler = newReconciler();
+    private Controller<RegionId> controller = newController();
 
-    private EvacuationReconciler newReconciler() {
+    private Controller<RegionId> newController() {
         RegionMonitor monitor = new RegionMonitor(
-                store,
+                instrumented,
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
                 new RegionTrafficPoller(() -> gateways, !gateways.isEmpty(), Runnable::run, this::nanos),
                 SETTINGS.limits());
@@ -86,10 +93,9 @@ class EvacuationReconcilerTest {
                 })),
                 Runnable::run,
                 this::nanos);
-        RenewingLease lease =
-                new RenewingLease(store, "evacuations", "replica-" + ++replicas, TICK.multipliedBy(3), this::nanos);
-        return new EvacuationReconciler(
-                store, lease, monitor, requester, SETTINGS, Thread.ofVirtual().factory());
+        ReconcilerRuntime runtime = new ReconcilerRuntime(
+                instrumented, store, "replica-" + ++replicas, this::nanos, new SimpleMeterRegistry());
+        return new EvacuationReconciler(runtime, monitor, requester, SETTINGS).controller();
     }
 
     private GatewayTrafficView trafficReport(String region) {
@@ -156,7 +162,7 @@ class EvacuationReconcilerTest {
             REGIONS.stream()
                     .filter(region -> !down.contains(region + "-1"))
                     .forEach(region -> store.heartbeat(new ObserverId("in-" + region), region + "/a", 3));
-            reconciler.reconcileAll();
+            controller.runOnce();
         }
     }
 
@@ -205,7 +211,7 @@ class EvacuationReconcilerTest {
         updateVerdicts();
         run(60);
         assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
-        reconciler = newReconciler();
+        controller = newController();
         run(5);
         assertThat(control(EU)).isEqualTo(ControlSetting.on(10));
 
@@ -234,12 +240,12 @@ class EvacuationReconcilerTest {
         });
         gateways =
                 Map.of("1", () -> trafficReport("ap"), "2", () -> trafficReport("eu"), "3", () -> trafficReport("us"));
-        reconciler = newReconciler();
-        EvacuationReconciler standby = newReconciler();
+        controller = newController();
+        Controller<RegionId> standby = newController();
         rates.putAll(Map.of("ap", 30L, "eu", 60L, "us", 30L));
         for (int i = 0; i < 25; i++) {
             run(1);
-            standby.reconcileAll();
+            standby.runOnce();
         }
 
         // The gateway fails with its region, and clients move elsewhere before the failure is detected.
@@ -247,7 +253,7 @@ class EvacuationReconcilerTest {
         rates.putAll(Map.of("ap", 60L, "us", 60L));
         run(3);
         fail("eu-1", "eu-2");
-        reconciler = standby;
+        controller = standby;
         run(6);
         EvacuationImpact impact = newest().impact();
         assertThat(impact.requestsPerSecond()).isEqualTo(60);
@@ -310,7 +316,7 @@ class EvacuationReconcilerTest {
         while (newest().phase() != Evacuation.Phase.EVACUATED) {
             run(4); // The lease duration plus one second.
             seen.add(control(EU));
-            reconciler = newReconciler();
+            controller = newController();
         }
         assertThat(seen)
                 .containsExactly(
@@ -340,5 +346,65 @@ class EvacuationReconcilerTest {
         assertThat(control(EU)).isEqualTo(ControlSetting.on(100));
         assertThat(newest().phase()).isEqualTo(Evacuation.Phase.ENDED);
         assertThat(journal()).containsOnlyOnce(EventType.REGION_FAILOVER_SKIPPED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ap", "us"})
+    void exceptionForOneRegionDoesNotBlockOthers(String name) {
+        RegionId broken = new RegionId(name);
+        store.change(change -> {
+            evacuate(change);
+            return change.put(
+                    RegionResources.EVACUATION,
+                    EvacuationService.newEvacuation(
+                            change,
+                            broken,
+                            Evacuation.Cause.MANUAL,
+                            SETTINGS.automaticEvacuationPlan(),
+                            RegionResources.evacuations(change).getFirst().impact(),
+                            "ada",
+                            ""));
+        });
+        instrumented.beforeCommit(change -> {
+            if (RegionResources.evacuations(change).stream()
+                    .anyMatch(each ->
+                            each.region().equals(broken) && !each.status().equals("starting"))) {
+                throw new IllegalStateException("simulated failure");
+            }
+        });
+
+        run(60);
+
+        assertThat(control(broken)).isEqualTo(ControlSetting.on(100));
+        assertThat(control(EU)).isEqualTo(ControlSetting.OFF);
+    }
+
+    @Test
+    void recordsSkippedFailoverAfterFailedJournalWrite() {
+        fail("eu-1", "eu-2");
+        run(6);
+        setControl(ControlSetting.on(100));
+        run(1);
+        instrumented.beforeCommit(_ -> {
+            throw new StoreUnavailableException("simulated outage");
+        });
+        run(3);
+        assertThat(journal()).doesNotContain(EventType.REGION_FAILOVER_SKIPPED);
+
+        instrumented.beforeCommit(_ -> {});
+        run(3);
+
+        assertThat(journal()).containsOnlyOnce(EventType.REGION_FAILOVER_SKIPPED);
+    }
+
+    @Test
+    void holdsNoLeaseAndReadsOpinionsOncePerFailureWindowWhileIdle() {
+        run(1);
+        int before = instrumented.transactions();
+
+        run(20);
+
+        assertThat(instrumented.transactions() - before).isEqualTo(5);
+        assertThat(store.countHeld("evacuations")).isZero();
     }
 }

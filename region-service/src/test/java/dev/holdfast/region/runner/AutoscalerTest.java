@@ -15,7 +15,11 @@ import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.RegionPolicy;
 import dev.holdfast.model.topology.RegionPreference;
-import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.load.TrafficRates;
@@ -35,6 +39,7 @@ import dev.holdfast.region.model.evacuation.Evacuation;
 import dev.holdfast.region.rollout.ObservedPods;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -58,8 +63,34 @@ class AutoscalerTest {
     private final SettableClock clock = new SettableClock();
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
     private final Map<RegionId, Integer> running = new HashMap<>(Map.of(EU, 3, US, 3));
-    private final Autoscaler autoscaler =
-            new Autoscaler(() -> TrafficRates.NONE, _ -> OptionalDouble.empty(), _ -> observedPods());
+    private final Autoscaler autoscaler = new Autoscaler(() -> TrafficRates.NONE, _ -> OptionalDouble.empty());
+
+    private final Controller<ClusterId> controller = new ReconcilerRuntime(
+                    store, store, "me", () -> 0, new SimpleMeterRegistry())
+            .controller(
+                    new ControllerOptions("scaling", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
+                    new Reconciler<ClusterId>() {
+                        @Override
+                        public Set<ClusterId> keys() {
+                            return Set.of(SHOP);
+                        }
+
+                        @Override
+                        public Optional<String> leaseName(ClusterId key) {
+                            return Optional.empty();
+                        }
+
+                        @Override
+                        public Duration reconcile(ClusterId key, ReconcileContext context) {
+                            WorkloadInventory inventory = store.read(WorkloadInventory::of);
+                            autoscaler.scale(
+                                    Objects.requireNonNull(inventory.workloads().get(key)),
+                                    inventory.shifts(),
+                                    observedPods(),
+                                    context);
+                            return Duration.ZERO;
+                        }
+                    });
 
     private Map<RegionId, Map<Long, ObservedPods>> observedPods() {
         Map<RegionId, Map<Long, ObservedPods>> observed = new HashMap<>();
@@ -113,9 +144,8 @@ class AutoscalerTest {
     }
 
     private int reconcileAndGetCount(RegionId region) {
-        Lease lease = store.acquire("deployments", "me", Duration.ofMinutes(1)).orElseThrow();
         clock.advance(Duration.ofSeconds(1));
-        autoscaler.scale(store.read(WorkloadInventory::of), store, lease);
+        controller.runOnce();
         return store.<List<Scale>>read(view -> Workloads.scalesOf(view, SHOP)).stream()
                 .filter(scale -> scale.region().equals(region))
                 .mapToInt(Scale::nodes)

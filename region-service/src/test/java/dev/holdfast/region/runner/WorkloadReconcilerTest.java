@@ -21,9 +21,10 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.InstrumentedStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.kubernetes.KubernetesDeployer;
 import dev.holdfast.region.load.ResponseRate;
@@ -41,6 +42,7 @@ import dev.holdfast.region.model.deployment.RolloutPlan;
 import dev.holdfast.region.model.deployment.Scaling;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.store.Workloads;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +66,7 @@ class WorkloadReconcilerTest {
 
     private final SettableClock clock = new SettableClock();
     private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
+    private final InstrumentedStore instrumented = new InstrumentedStore(store);
     private final FakeHostAgents agents = new FakeHostAgents();
     private final AtomicInteger idSequence = new AtomicInteger();
     private TrafficRates traffic = TrafficRates.NONE;
@@ -75,21 +78,19 @@ class WorkloadReconcilerTest {
 
     private WorkloadReconciler newReconciler(NodeTrafficPoller gateways) {
         return new WorkloadReconciler(
-                store,
-                new RenewingLease(
+                new ReconcilerRuntime(
+                        instrumented,
                         store,
-                        "deployments",
                         "replica-" + idSequence.incrementAndGet(),
-                        TICK.multipliedBy(3),
-                        this::nanos),
+                        this::nanos,
+                        new SimpleMeterRegistry()),
                 new WorkloadReconciler.Dependencies(
                         new HostDeployer(agents::clientFor, Runnable::run, this::nanos, LOST_AFTER),
                         new KubernetesDeployer(Map.of(), Runnable::run, this::nanos),
                         gateways,
                         () -> traffic),
                 () -> "i" + idSequence.incrementAndGet(),
-                TICK,
-                Thread.ofVirtual().factory());
+                TICK);
     }
 
     /** Returns a gateway that drains a node as soon as its admin state changes in the store. */
@@ -141,12 +142,16 @@ class WorkloadReconcilerTest {
     }
 
     private void deploy(long number) {
+        deploy(SHOP, number);
+    }
+
+    private void deploy(ClusterId application, long number) {
         store.change(change -> {
             change.record(entry(EventType.DEPLOYMENT_STARTED));
             return change.put(
                     RegionResources.DEPLOYMENT,
                     new Deployment(
-                            SHOP,
+                            application,
                             number,
                             new Release(
                                     "1." + number,
@@ -170,7 +175,8 @@ class WorkloadReconcilerTest {
     private void runTicks(int ticks) {
         for (int i = 0; i < ticks; i++) {
             clock.advance(TICK);
-            reconciler.reconcileAll();
+            reconciler.onStoreChanged();
+            reconciler.controller().runOnce();
             markRunningInstancesHealthy();
         }
     }
@@ -273,7 +279,7 @@ class WorkloadReconcilerTest {
         clock.advance(TICK.multipliedBy(4));
         reconciler = newReconciler();
         runTicks(1);
-        first.reconcileAll();
+        first.controller().runOnce();
         assertThat(gateways.traffic(SHOP)).isEmpty();
     }
 
@@ -315,25 +321,7 @@ class WorkloadReconcilerTest {
 
     @Test
     void scalesInstancesWithLoad() {
-        Scaling scaling =
-                new Scaling(2, 8, Optional.of(100), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
-        store.change(change -> {
-            change.record(entry(EventType.APPLICATION_DECLARED));
-            Application before =
-                    change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
-            return change.put(
-                    RegionResources.APPLICATION,
-                    new Application(
-                            SHOP,
-                            new ApplicationSettings(
-                                    Map.of(
-                                            NORTH,
-                                            new ApplicationSettings.RegionSettings(
-                                                    NODES, Map.of(), Optional.of(scaling), Resources.NONE)),
-                                    RolloutPlan.DEFAULT,
-                                    Duration.ofSeconds(5)),
-                            before.version()));
-        });
+        enableScaling();
         deploy(1);
         traffic = trafficAt(300);
         runTicks(30);
@@ -397,8 +385,98 @@ class WorkloadReconcilerTest {
         Revision before = store.read(StateView::revision);
         for (int i = 0; i < 100; i++) {
             clock.advance(TICK);
-            reconciler.reconcileAll();
+            reconciler.controller().runOnce();
         }
         assertThat(store.<Revision>read(StateView::revision)).isEqualTo(before);
+    }
+
+    private void enableScaling() {
+        Scaling scaling =
+                new Scaling(2, 8, Optional.of(100), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            Application before =
+                    change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
+                            SHOP,
+                            new ApplicationSettings(
+                                    Map.of(
+                                            NORTH,
+                                            new ApplicationSettings.RegionSettings(
+                                                    NODES, Map.of(), Optional.of(scaling), Resources.NONE)),
+                                    RolloutPlan.DEFAULT,
+                                    Duration.ofSeconds(5)),
+                            before.version()));
+        });
+    }
+
+    /** Declares and deploys a second application with one instance. */
+    private ClusterId deployOther(String name, Resources resources) {
+        ClusterId id = new ClusterId(name);
+        var regional = new ApplicationSettings.RegionSettings(1, Map.of(), Optional.empty(), resources);
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            change.put(cluster(name));
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
+                            id,
+                            new ApplicationSettings(Map.of(NORTH, regional), RolloutPlan.DEFAULT, TICK),
+                            Revision.NONE));
+        });
+        deploy(id, 1);
+        return id;
+    }
+
+    private void assertShopDeploysAndScales() {
+        enableScaling();
+        deploy(1);
+        traffic = trafficAt(300);
+        runTicks(30);
+        assertAllInstancesServe(1);
+        traffic = trafficAt(700);
+        runTicks(10);
+        assertThat(running()).isEqualTo(7);
+    }
+
+    @Test
+    void exceptionForOneApplicationDoesNotBlockDeploymentOrScalingOfOthers() {
+        ClusterId broken = deployOther("broken", Resources.NONE);
+        instrumented.beforeCommit(change -> {
+            if (!change.nodesOf(broken).isEmpty()) {
+                throw new IllegalStateException("simulated failure");
+            }
+        });
+
+        assertShopDeploysAndScales();
+    }
+
+    @Test
+    void applicationThatCannotBeLoadedDoesNotBlockOthers() {
+        deployOther("broken", new Resources(Optional.of("not a quantity"), Optional.empty()));
+
+        assertShopDeploysAndScales();
+    }
+
+    @Test
+    void makesNoTransactionsWhileIdleOrWithoutLease() {
+        enableScaling();
+        deploy(1);
+        traffic = trafficAt(300);
+        runTicks(30);
+        WorkloadReconciler standby = newReconciler();
+        standby.controller().runOnce();
+        int before = instrumented.transactions();
+
+        for (int i = 0; i < 20; i++) {
+            clock.advance(TICK);
+            reconciler.controller().runOnce();
+            standby.onStoreChanged();
+            standby.controller().runOnce();
+        }
+
+        assertThat(instrumented.transactions()).isEqualTo(before);
     }
 }

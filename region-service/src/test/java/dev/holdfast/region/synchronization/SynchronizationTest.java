@@ -96,10 +96,9 @@ class SynchronizationTest extends ApiTest {
         declareShop();
         JoiningNode before = new JoiningNode(
                 new NodeId("shop-2"), node("shop-2").cluster(), node("shop-2").address(), 5, Optional.empty());
-        var lease = store.acquire("test-lease", "test", Duration.ofMinutes(1)).orElseThrow();
-        SynchronizationRecorder recorder = new SynchronizationRecorder(store);
-        assertThat(recorder.markSynchronized(List.of(before), lease, "node has no verdict"))
-                .isEmpty();
+        List<JoiningNode> marked = store.change(
+                change -> SynchronizationRecorder.markSynchronized(change, List.of(before), "node has no verdict"));
+        assertThat(marked).isEmpty();
         var revision = revision();
         assertThat(List.of(node("shop-2").synchronizedIn())).containsExactly(Optional.empty());
         assertThat(revision()).isEqualTo(revision);

@@ -12,8 +12,8 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.region.ApiTest;
-import dev.holdfast.region.lease.LeasedReconciler;
 import dev.holdfast.region.model.deployment.Deployment;
 import dev.holdfast.region.model.deployment.Instance;
 import dev.holdfast.region.model.deployment.PodSet;
@@ -60,9 +60,9 @@ class WorkloadApiTest extends ApiTest {
             Instant.EPOCH,
             Revision.NONE);
 
-    /** The real loop wakes on every write, whatever its interval, and would change the instances under test. */
-    @MockitoBean(name = "workloadReconciler", enforceOverride = true)
-    LeasedReconciler runner;
+    /** The real controller wakes on every write, whatever its interval, and would change the instances under test. */
+    @MockitoBean(name = "workloadController", enforceOverride = true)
+    Controller<?> controller;
 
     @BeforeEach
     void declareCluster() {

@@ -101,6 +101,11 @@ public final class Controller<K> implements SmartLifecycle {
         return slot != null && slot.isOwned();
     }
 
+    /** Returns whether this replica owns the key and its lease has not expired. Check it before external changes. */
+    public boolean holdsLease(K key) {
+        return owns(key) && reconciler.leaseName(key).map(leases::isValid).orElse(true);
+    }
+
     /**
      * Lists the keys, updates the leases and reconciles each key once, on the calling thread. With an injected clock,
      * this steps a controller deterministically.

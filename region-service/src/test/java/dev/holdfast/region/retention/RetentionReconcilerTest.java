@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalFilter;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-class RetentionJobTest {
+class RetentionReconcilerTest {
 
     private final SettableClock clock = new SettableClock();
 
@@ -56,7 +59,7 @@ class RetentionJobTest {
     }
 
     @Test
-    void prunesOnOneReplicaPerInterval() {
+    void prunesOnOneReplicaAfterInitialDelay() {
         recordEvent();
         store.change(change -> {
             change.putIdempotencyRecord(new IdempotencyRecord("region-service", "k", "d", 200, "{}", "", change.now()));
@@ -64,28 +67,25 @@ class RetentionJobTest {
         });
         clock.advance(Duration.ofDays(31));
         recordEvent();
-        RetentionJob first = new RetentionJob(store, store, settings, "first");
-        RetentionJob second = new RetentionJob(store, store, settings, "second");
-        first.run();
+        Controller<String> first = newController("first");
+        Controller<String> second = newController("second");
+
+        first.runOnce();
+        second.runOnce();
+        second.runOnce();
+        assertThat(eventCount()).isEqualTo(2);
+        first.runOnce();
         assertThat(eventCount()).isEqualTo(1);
         assertThat(store.<Optional<IdempotencyRecord>>read(view -> view.idempotencyRecord("region-service", "k")))
-                .isEmpty();
-        clock.advance(Duration.ofMinutes(50));
-        assertThat(store.acquire(RetentionJob.LEASE, "second", Duration.ofHours(1)))
-                .isEmpty();
-        clock.advance(Duration.ofMinutes(5));
-        second.run();
-        assertThat(store.acquire(RetentionJob.LEASE, "first", Duration.ofHours(1)))
                 .isEmpty();
     }
 
     @Test
     void skipsRunWhileStoreIsUnavailable() {
         store.startOutage();
-        new RetentionJob(store, store, settings, "first").run();
+        newController("first").runOnce();
         store.endOutage();
-        assertThat(store.acquire(RetentionJob.LEASE, "second", Duration.ofMinutes(1)))
-                .isPresent();
+        assertThat(store.acquire("retention", "second", Duration.ofMinutes(1))).isPresent();
     }
 
     private void recordEvent() {
@@ -100,5 +100,10 @@ class RetentionJobTest {
     private static RetentionSettings bind(Map<String, String> properties) {
         return new Binder(new MapConfigurationPropertySource(properties))
                 .bindOrCreate("holdfast.region.retention", RetentionSettings.class);
+    }
+
+    private Controller<String> newController(String holder) {
+        return new ReconcilerRuntime(store, store, holder, () -> 0, new SimpleMeterRegistry())
+                .controller(RetentionReconciler.OPTIONS, new RetentionReconciler(store, settings));
     }
 }
