@@ -31,6 +31,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
+                    "io.github.resilience4j.core",
                     "java.lang..",
                     "java.time",
                     "java.util",

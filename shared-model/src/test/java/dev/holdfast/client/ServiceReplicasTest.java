@@ -7,6 +7,8 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.ResourceAccessException;
 
 class ServiceReplicasTest {
@@ -42,5 +44,27 @@ class ServiceReplicasTest {
     @Test
     void failsLikeAnUnreachableServiceWithoutReplicas() {
         assertThatThrownBy(this::call).isInstanceOf(ResourceAccessException.class);
+    }
+
+    @Test
+    void triesEachReplicaOnceAndRecoversWhileAllBreakersAreOpen() {
+        hosts = List.of("a", "b");
+        List<String> called = new ArrayList<>();
+        assertThatThrownBy(() -> replicas.call(host -> {
+                    called.add(host);
+                    throw new ResourceAccessException(host);
+                }))
+                .hasMessage("b");
+        assertThat(called).containsExactly("a", "b");
+        assertThat(call()).isEqualTo("a");
+    }
+
+    @Test
+    void doesNotRetryAClientError() {
+        hosts = List.of("a", "b");
+        assertThatThrownBy(() -> replicas.call(host -> {
+                    throw new HttpClientErrorException(HttpStatus.CONFLICT, host);
+                }))
+                .hasMessage("409 a");
     }
 }

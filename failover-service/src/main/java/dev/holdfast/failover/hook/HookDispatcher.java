@@ -6,6 +6,8 @@ import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.topology.ClusterId;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,8 +28,17 @@ import java.util.function.LongSupplier;
  */
 public final class HookDispatcher implements AutoCloseable {
 
-    /** Short enough for several attempts within the default timeouts. */
-    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+    /**
+     * Retries at an interval that is short enough for several attempts within the default timeouts. Hooks have no
+     * circuit breaker, because a skipped hook could abort a failover.
+     */
+    private static final Retry RETRY = Retry.of(
+            "failover-hook",
+            RetryConfig.<HookRequest.Result>custom()
+                    .maxAttempts(Integer.MAX_VALUE)
+                    .waitDuration(Duration.ofMillis(250))
+                    .retryOnResult(response -> !response.succeeded() && response.retryable())
+                    .build());
 
     /** An overlong retry delay can use up the timeout, and the client does not accept a timeout of zero. */
     private static final Duration MIN_REQUEST_TIMEOUT = Duration.ofMillis(10);
@@ -97,13 +108,16 @@ public final class HookDispatcher implements AutoCloseable {
         long startedAt = nanoClock.getAsLong();
         int attempts = 0;
         HookRequest.Result response;
-        boolean retry;
+        // The asynchronous context leaves the wait to this class, so that close() can end it.
+        Retry.AsyncContext<HookRequest.Result> retry = RETRY.asyncContext();
+        Duration delay;
         do {
             attempts++;
             response = request.send(clients, remainingTimeout(hook, startedAt));
-            boolean inTime = since(startedAt).plus(RETRY_DELAY).compareTo(hook.timeout()) < 0;
-            retry = !response.succeeded() && response.retryable() && inTime && !isClosedAfter(RETRY_DELAY);
-        } while (retry);
+            delay = Duration.ofMillis(retry.onResult(response));
+        } while (delay.isPositive()
+                && since(startedAt).plus(delay).compareTo(hook.timeout()) < 0
+                && !isClosedAfter(delay));
         finish(new HookResult(run, response.succeeded(), attempts, since(startedAt), response.detail()));
     }
 

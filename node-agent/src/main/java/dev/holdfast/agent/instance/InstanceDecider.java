@@ -1,14 +1,14 @@
 package dev.holdfast.agent.instance;
 
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Decides the next step for an instance. */
 final class InstanceDecider {
 
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
 
     private InstanceDecider() {}
 
@@ -84,10 +84,7 @@ final class InstanceDecider {
 
     /** Returns the delay before the next attempt, which doubles with each consecutive failure. */
     static Duration backoffAfter(int failures) {
-        Duration backoff = INITIAL_BACKOFF;
-        for (int failure = 1; failure < failures && backoff.compareTo(MAX_BACKOFF) < 0; failure++) {
-            backoff = backoff.multipliedBy(2);
-        }
-        return backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF;
+        // The function iterates once per failure, and has reached its maximum by the tenth.
+        return Duration.ofMillis(BACKOFF.apply(Math.min(failures, 10)));
     }
 }

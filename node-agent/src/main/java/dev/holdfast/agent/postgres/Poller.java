@@ -1,5 +1,6 @@
 package dev.holdfast.agent.postgres;
 
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -7,12 +8,9 @@ import java.util.function.LongSupplier;
 /** Polls until a deadline on a monotonic clock. */
 public final class Poller {
 
-    /**
-     * The interval grows, so that quick results are detected with little delay and slow ones are not polled too often.
-     */
-    private static final Duration INITIAL_INTERVAL = Duration.ofMillis(5);
-
-    private static final Duration MAX_INTERVAL = Duration.ofMillis(100);
+    /** Grows, so that quick results are detected with little delay and slow ones are not polled too often. */
+    private static final IntervalFunction INTERVAL =
+            IntervalFunction.ofExponentialBackoff(Duration.ofMillis(5), 1.25, Duration.ofMillis(100));
 
     private final LongSupplier nanoClock;
     private final Sleeper sleeper;
@@ -62,16 +60,12 @@ public final class Poller {
             throw new InterruptedException("canceled");
         }
         long deadline = nanoClock.getAsLong() + timeout.toNanos();
-        Duration interval = INITIAL_INTERVAL;
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             Optional<T> found = search.find();
             if (found.isPresent() || nanoClock.getAsLong() - deadline >= 0) {
                 return found;
             }
-            sleeper.sleep(interval);
-            interval = interval.compareTo(MAX_INTERVAL) < 0
-                    ? interval.multipliedBy(5).dividedBy(4)
-                    : MAX_INTERVAL;
+            sleeper.sleep(Duration.ofMillis(INTERVAL.apply(attempt)));
         }
     }
 }

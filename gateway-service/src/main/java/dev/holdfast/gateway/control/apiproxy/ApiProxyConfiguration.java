@@ -1,8 +1,10 @@
 package dev.holdfast.gateway.control.apiproxy;
 
+import dev.holdfast.client.ReplicaSelector;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.gateway.control.ControlPlaneShutdownSignal;
 import dev.holdfast.model.topology.Endpoint;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -36,8 +38,7 @@ public class ApiProxyConfiguration {
 
     private static Route route(
             UpstreamService upstream, ServiceDirectory services, ApiProxySettings settings, Mono<Void> shutdown) {
-        ReplicaSelector replicaSelector = new ReplicaSelector(
-                services.addresses(upstream.serviceId()), settings.avoidFailedFor(), System::nanoTime);
+        ReplicaSelector<URI> replicaSelector = new ReplicaSelector<>(settings.avoidFailedFor(), System::nanoTime);
         // The URI is a placeholder, which the replica filter replaces with a real address.
         return Route.async()
                 .id(upstream.service())
@@ -49,7 +50,12 @@ public class ApiProxyConfiguration {
                         .filter(upstream::equals)
                         .isPresent())
                 .filter(new RequestLimitsFilter(upstream, settings, shutdown))
-                .filter(new ReplicaRetryFilter(upstream, replicaSelector, settings.perTryTimeout(), System::nanoTime))
+                .filter(new ReplicaRetryFilter(
+                        upstream,
+                        services.addresses(upstream.serviceId()),
+                        replicaSelector,
+                        settings.perTryTimeout(),
+                        System::nanoTime))
                 .build();
     }
 }

@@ -4,6 +4,7 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.client.ReplicaSelector;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.URI;
@@ -11,7 +12,10 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
@@ -35,13 +39,20 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
     private static final Set<HttpMethod> SAFE_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
     private final UpstreamService upstream;
-    private final ReplicaSelector replicaSelector;
+    private final Supplier<List<URI>> addresses;
+    private final ReplicaSelector<URI> replicaSelector;
+    private final AtomicInteger roundRobin = new AtomicInteger();
     private final Duration perTryTimeout;
     private final LongSupplier nanoClock;
 
     ReplicaRetryFilter(
-            UpstreamService upstream, ReplicaSelector replicaSelector, Duration perTryTimeout, LongSupplier nanoClock) {
+            UpstreamService upstream,
+            Supplier<List<URI>> addresses,
+            ReplicaSelector<URI> replicaSelector,
+            Duration perTryTimeout,
+            LongSupplier nanoClock) {
         this.upstream = upstream;
+        this.addresses = addresses;
         this.replicaSelector = replicaSelector;
         this.perTryTimeout = perTryTimeout;
         this.nanoClock = nanoClock;
@@ -54,7 +65,7 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
-        List<URI> order = replicaSelector.nextAttemptOrder();
+        List<URI> order = replicaSelector.attemptOrder(addresses.get(), roundRobin.getAndIncrement());
         if (order.isEmpty()) {
             return Mono.error(new ProblemException(
                     ProblemCode.SERVICE_UNAVAILABLE,
@@ -79,12 +90,14 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                 // Canceled because the request timed out or the client disconnected.
                 .doOnCancel(() -> {
                     if (nanoClock.getAsLong() - startedAt >= perTryTimeout.toNanos()) {
-                        replicaSelector.recordFailure(replica);
+                        replicaSelector.recordFailure(replica, new TimeoutException());
+                    } else {
+                        replicaSelector.recordCancellation(replica);
                     }
                 })
                 .onErrorResume(failure -> {
                     boolean notSent = isConnectFailure(failure);
-                    replicaSelector.recordFailure(replica);
+                    replicaSelector.recordFailure(replica, failure);
                     log.warn(
                             "{} at {} did not respond to {}",
                             upstream.service(),

@@ -2,6 +2,7 @@ package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import io.github.resilience4j.core.IntervalFunction;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,10 +35,9 @@ final class ChangeFeed implements AutoCloseable {
     /** A connection without a poll response for this long may be dead, so its last revision may be stale. */
     private static final Duration LIVENESS_TIMEOUT = POLL_INTERVAL.multipliedBy(3);
 
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
-
     /** Kept short, because waiters remain disconnected until the backoff ends, even if the store has recovered. */
-    private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofMillis(100), 2, Duration.ofMillis(500));
 
     private final ConnectionSource connections;
     private final LongSupplier nanoClock;
@@ -118,20 +118,18 @@ final class ChangeFeed implements AutoCloseable {
     }
 
     private void follow() {
-        Duration backoff = INITIAL_BACKOFF;
+        int attempt = 1;
         while (isOpen()) {
-            boolean reached = false;
             try (Connection connection = connections.open();
                     Statement statement = connection.createStatement()) {
                 statement.execute("LISTEN " + CHANNEL);
                 recordRevision(readRevision(statement));
-                reached = true;
+                attempt = 0;
                 listen(connection.unwrap(PGConnection.class), statement);
             } catch (SQLException | RuntimeException e) {
                 recordFailure(e);
             }
-            backoff = reached ? INITIAL_BACKOFF : min(backoff.multipliedBy(2), MAX_BACKOFF);
-            pause(backoff);
+            pause(Duration.ofMillis(BACKOFF.apply(++attempt)));
         }
     }
 
@@ -219,9 +217,5 @@ final class ChangeFeed implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-    }
-
-    private static Duration min(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 }
