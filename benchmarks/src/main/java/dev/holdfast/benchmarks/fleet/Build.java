@@ -1,0 +1,82 @@
+package dev.holdfast.benchmarks.fleet;
+
+import dev.holdfast.api.access.Scope;
+import dev.holdfast.quickstart.service.Services;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The packaged control services of one commit.
+ *
+ * @param home the root of the source tree
+ * @param scopes the token scopes that together allow every request
+ * @param formerNames the API names that differ in this commit, by their current name
+ */
+record Build(Path home, List<String> scopes, Map<String, String> formerNames) {
+
+    static final String BASELINE = "f399b9d7";
+
+    /** In startup order. */
+    static final List<String> SERVICES = List.of(Services.REGION, Services.HEALTH, Services.FAILOVER);
+
+    static Build current() {
+        return new Build(
+                Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath(),
+                Arrays.stream(Scope.values()).map(Scope::name).toList(),
+                Map.of());
+    }
+
+    /** Builds {@link #BASELINE} in a subdirectory of {@code cache}, unless an earlier run has done so. */
+    static Build baseline(Path cache) throws IOException, InterruptedException {
+        Path home = Files.createDirectories(cache.resolve(BASELINE)).toAbsolutePath();
+        Path marker = home.resolve("built");
+        if (!Files.exists(marker)) {
+            System.out.println("building " + BASELINE + " in " + home);
+            String repository = current().home().toString();
+            run(home, "git", "-C", repository, "archive", "-o", home + "/source.tar", BASELINE);
+            run(home, "tar", "-xf", "source.tar");
+            run(
+                    home,
+                    "./mvnw",
+                    "-B",
+                    "-q",
+                    "-Dquick",
+                    "-DskipTests",
+                    "-pl",
+                    String.join(",", SERVICES),
+                    "-am",
+                    "package");
+            Files.createFile(marker);
+        }
+        return new Build(
+                home,
+                List.of("service"),
+                Map.of(
+                        "acceptedToken", "accepted",
+                        "effective", "inForce",
+                        "fencingToken", "number",
+                        "guaranteed", "claimed",
+                        "knownState", "known"));
+    }
+
+    /** Returns this commit's name for a JSON field or query parameter. */
+    String name(String current) {
+        return formerNames.getOrDefault(current, current);
+    }
+
+    private static void run(Path directory, String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IOException(String.join(" ", command) + " failed: " + output);
+        }
+    }
+}
