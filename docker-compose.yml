@@ -1,6 +1,6 @@
 # Holdfast on one Docker engine, with two sample HTTP nodes and a three-node PostgreSQL cluster.
 #   docker compose up --wait
-#   docker compose exec gateway cat /etc/holdfast/secrets/admin-token
+#   docker compose exec region cat /etc/holdfast/secrets/admin-token
 # See docs/getting-started/compose.md.
 name: holdfast
 
@@ -29,6 +29,8 @@ x-healthcheck: &healthcheck
 x-holdfast: &holdfast
   <<: *container
   mem_limit: 1g
+  environment:
+    HOLDFAST_ACCESS_SERVICETOKEN: $${service-token}
   volumes:
     - &settings ./deploy/compose/application.yaml:/opt/holdfast/config/application.yaml:ro,z
     - &secrets secrets:/etc/holdfast/secrets:ro
@@ -62,10 +64,21 @@ services:
     <<: *container
     image: holdfast/node-agent:dev
     build: {context: ., target: node-agent, args: *base-images}
-    command: generate-secrets /etc/holdfast/secrets
+    # The gateway and the database nodes each get a volume with the token hashes and only their own secret.
+    command:
+      - sh
+      - -ec
+      - |
+        generate-secrets /etc/holdfast/secrets
+        cd /etc/holdfast/secrets
+        install -C -m 600 -- *-sha256 gateway-token store-password ../gateway-secrets
+        install -C -m 600 -- *-sha256 postgres-password ../database-secrets
     restart: "no"
     network_mode: none
-    volumes: ["secrets:/etc/holdfast/secrets"]
+    volumes:
+      - secrets:/etc/holdfast/secrets
+      - gateway-secrets:/etc/holdfast/gateway-secrets
+      - database-secrets:/etc/holdfast/database-secrets
 
   store:
     <<: *database
@@ -135,7 +148,9 @@ services:
       test: curl -fsS http://127.0.0.1:9000/actuator/health/readiness
     depends_on:
       declare: {condition: service_completed_successfully}
-    volumes: [*settings, *secrets, "gateway:/var/lib/holdfast"]
+    environment:
+      HOLDFAST_ACCESS_SERVICETOKEN: $${gateway-token}
+    volumes: [*settings, "gateway-secrets:/etc/holdfast/secrets:ro", "gateway:/var/lib/holdfast"]
     ports:
       - 127.0.0.1:${HOLDFAST_HTTP_PORT:-8080}:8080
       - 127.0.0.1:${HOLDFAST_CONTROL_PORT:-9000}:9000
@@ -145,17 +160,17 @@ services:
   db-1:
     <<: *database
     environment: {HOLDFAST_AGENT_NODE: db-1}
-    volumes: [*settings, *secrets, "db-1:/var/lib/holdfast"]
+    volumes: [*settings, "database-secrets:/etc/holdfast/secrets:ro", "db-1:/var/lib/holdfast"]
 
   db-2:
     <<: *database
     environment: {HOLDFAST_AGENT_NODE: db-2}
-    volumes: [*settings, *secrets, "db-2:/var/lib/holdfast"]
+    volumes: [*settings, "database-secrets:/etc/holdfast/secrets:ro", "db-2:/var/lib/holdfast"]
 
   db-3:
     <<: *database
     environment: {HOLDFAST_AGENT_NODE: db-3}
-    volumes: [*settings, *secrets, "db-3:/var/lib/holdfast"]
+    volumes: [*settings, "database-secrets:/etc/holdfast/secrets:ro", "db-3:/var/lib/holdfast"]
 
   web-1:
     <<: *web
@@ -168,6 +183,8 @@ services:
 
 volumes:
   secrets:
+  gateway-secrets:
+  database-secrets:
   store:
   gateway:
   db-1:

@@ -62,12 +62,12 @@ build() {
   jar[$1]=$work/source-$1/node-agent/target/node-agent.jar
 }
 
-# Selects the setting, path and field names for a jar. Agents that contain OrderDesk call a command an "order".
+# Selects the setting, path, field and scope names for a jar. Agents that contain OrderDesk call a command an "order".
 select_api_names() {
   if grep -qaF /OrderDesk.class "${jar[$1]}"; then
-    wait_setting=order-wait command_path=orders token_field=number
+    wait_setting=order-wait command_path=orders token_field=number scope=service
   else
-    wait_setting=command-wait command_path=commands token_field=fencingToken
+    wait_setting=command-wait command_path=commands token_field=fencingToken scope=node-control
   fi
 }
 
@@ -75,7 +75,7 @@ start_agent() {
   local directory=$work/nodes/db-$2
   mkdir -p "$directory"
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -jar "${jar[$1]}" --server.address=127.0.0.1 --server.port=$((port + 10 + $2)) \
-    '--holdfast.access.tokens[0].name=benchmark' '--holdfast.access.tokens[0].scopes=service' \
+    '--holdfast.access.tokens[0].name=benchmark' "--holdfast.access.tokens[0].scopes=$scope" \
     "--holdfast.access.tokens[0].sha256=$(printf benchmark | sha256sum | cut -d' ' -f1)" \
     --holdfast.agent.{cluster=db,node=db-"$2",state-directory="$directory/agent"} \
     --holdfast.agent.{stop-with-agent=true,"$wait_setting"=1m,isolation-timeout=1h} \

@@ -1,4 +1,5 @@
-# Settings shared by all Holdfast containers in docker-compose.yml. Each ${name} is a file in the secrets volume.
+# Settings shared by all Holdfast containers in docker-compose.yml. Each ${name} is a file in the container's
+# secrets volume.
 spring:
   config:
     import: configtree:/etc/holdfast/secrets/
@@ -7,11 +8,14 @@ spring:
     password: ${store-password}
 holdfast:
   access:
-    service-token: ${service-token}
     tokens:
       - {name: admin, sha256: "${admin-token-sha256}", scopes: [admin]}
       - {name: read, sha256: "${read-token-sha256}", scopes: [read]}
+      - {name: metrics, sha256: "${metrics-token-sha256}", scopes: [metrics]}
       - {name: service, sha256: "${service-token-sha256}", scopes: [service]}
+      - {name: gateway, sha256: "${gateway-token-sha256}", scopes: [gateway]}
+      - {name: gateway-stats, sha256: "${gateway-stats-token-sha256}", scopes: [gateway-stats]}
+      - {name: node-control, sha256: "${node-control-token-sha256}", scopes: [node-control]}
   services:
     region: http://region:9101
     health: http://health:9201

@@ -5,8 +5,8 @@ spring:
 holdfast:
   access:
     tokens:
-      - {name: read, sha256: "${read-token-sha256}", scopes: [read]}
-      - {name: service, sha256: "${service-token-sha256}", scopes: [service]}
+      - {name: metrics, sha256: "${metrics-token-sha256}", scopes: [metrics]}
+      - {name: host-control, sha256: "${host-control-token-sha256}", scopes: [host-control]}
   agent:
     # Change on each host.
     host: app-1

@@ -5,8 +5,8 @@ spring:
 holdfast:
   access:
     tokens:
-      - {name: read, sha256: "${read-token-sha256}", scopes: [read]}
-      - {name: service, sha256: "${service-token-sha256}", scopes: [service]}
+      - {name: metrics, sha256: "${metrics-token-sha256}", scopes: [metrics]}
+      - {name: node-control, sha256: "${node-control-token-sha256}", scopes: [node-control]}
   agent:
     cluster: db
     # Change on each host.

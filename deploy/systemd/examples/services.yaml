@@ -1,5 +1,5 @@
-# /etc/holdfast/services.yaml, shared by the four services. Each ${lowercase-name} is a credential of the unit.
-# Every local user can read this file, so keep secrets out of it.
+# /etc/holdfast/services.yaml, shared by the three control services. Each ${lowercase-name} is a credential of the
+# unit. Every local user can read this file, so keep secrets out of it.
 spring:
   config:
     import: configtree:${CREDENTIALS_DIRECTORY}/
@@ -12,8 +12,10 @@ holdfast:
     tokens:
       - {name: admin, sha256: "${admin-token-sha256}", scopes: [admin]}
       - {name: read, sha256: "${read-token-sha256}", scopes: [read]}
-      - {name: agent, sha256: "${agent-token-sha256}", scopes: [operate]}
+      - {name: metrics, sha256: "${metrics-token-sha256}", scopes: [metrics]}
       - {name: service, sha256: "${service-token-sha256}", scopes: [service]}
+      - {name: gateway, sha256: "${gateway-token-sha256}", scopes: [gateway]}
+      - {name: agent, sha256: "${agent-token-sha256}", scopes: [agent]}
   services:
     region: http://control-1:9101,http://control-2:9101,http://control-3:9101
     health: http://control-1:9201,http://control-2:9201,http://control-3:9201

@@ -37,6 +37,11 @@ labels:
 http://{{ include "holdfast.fullname" . }}-control.{{ .Release.Namespace }}.svc:{{ .Values.gateway.controlService.port }}
 {{- end }}
 
+{{/* The URL of `region` or `failover`, for callers whose token must not pass through a gateway. */}}
+{{- define "holdfast.serviceUrl" -}}
+http://{{ include "holdfast.name" . }}.{{ .root.Release.Namespace }}.svc:{{ get (include "holdfast.ports" . | fromYaml) .component }}
+{{- end }}
+
 {{- define "holdfast.authSecret" -}}
 {{ .Values.auth.existingSecret | default (print (include "holdfast.fullname" .) "-auth") }}
 {{- end }}
@@ -76,19 +81,23 @@ http://{{ include "holdfast.fullname" . }}-control.{{ .Release.Namespace }}.svc:
     secretKeyRef: {name: {{ index . 1 | quote }}, key: {{ index . 2 | quote }}}
 {{- end }}
 
+{{/* The built-in tokens. Each has the scope of its name. */}}
+{{- define "holdfast.tokens" -}}
+[admin, read, metrics, service, gateway, agent, gateway-stats, node-control, host-control]
+{{- end }}
+
 {{/* The accepted tokens. Only their hashes reach the pod. */}}
 {{- define "holdfast.tokenEnv" -}}
-{{- range list "admin" "read" "service" "agent" }}
-{{ include "holdfast.secretEnv" (list (print (upper .) "_TOKEN_SHA256") (include "holdfast.authSecret" $) (print . "-token-sha256")) }}
+{{- range include "holdfast.tokens" . | fromYamlArray }}
+{{ include "holdfast.secretEnv" (list (print (upper . | replace "-" "_") "_TOKEN_SHA256") (include "holdfast.authSecret" $) (print . "-token-sha256")) }}
 {{- end }}
 {{- end }}
 
 {{- define "holdfast.tokenConfig" -}}
 tokens:
-  - {name: admin, sha256: "${ADMIN_TOKEN_SHA256}", scopes: [admin]}
-  - {name: read, sha256: "${READ_TOKEN_SHA256}", scopes: [read]}
-  - {name: service, sha256: "${SERVICE_TOKEN_SHA256}", scopes: [service]}
-  - {name: agent, sha256: "${AGENT_TOKEN_SHA256}", scopes: [operate]}
+  {{- range include "holdfast.tokens" . | fromYamlArray }}
+  - {name: {{ . }}, sha256: {{ printf "${%s_TOKEN_SHA256}" (upper . | replace "-" "_") | quote }}, scopes: [{{ . }}]}
+  {{- end }}
 {{- end }}
 
 {{/* A ConfigMap with `config` as application.yaml. */}}

@@ -8,7 +8,7 @@ spec:
   restartPolicy: Never
 container:
   name: declare
-  command: [holdfast-declare, "{{ include "holdfast.controlUrl" .root }}", /etc/holdfast/secrets/admin-token, /declarations]
+  command: [holdfast-declare, "{{ include "holdfast.serviceUrl" (dict "root" .root "component" "region") }}", /etc/holdfast/secrets/admin-token, /declarations]
   resources:
     requests: {cpu: 10m, memory: 16Mi}
     limits: {memory: 64Mi}

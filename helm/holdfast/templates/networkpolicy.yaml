@@ -30,21 +30,22 @@ spec:
 {{- $policy := .Values.networkPolicy }}
 {{- if $policy.enabled }}
 {{- $services := list "gateway" "health" "failover" "region" }}
-{{- $apiClients := concat $services (list "declare" "test") }}
+{{- $agents := list }}
+{{- range $id, $_ := .Values.postgresClusters }}
+  {{- $agents = append $agents (print "pg-" $id) }}
+{{- end }}
 
-{{- range without $services "gateway" }}
-  {{- include "holdfast.networkPolicy" (dict "root" $ "component" . "from" $services "ports" (list "http")) }}
+{{- range $component, $callers := dict "health" list "failover" $agents "region" (list "declare") }}
+  {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}
 {{- end }}
 {{- if not .Values.store.external.url }}
   {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" $services "ports" (list "postgres")) }}
 {{- end }}
-{{- range $id, $_ := .Values.postgresClusters }}
-  {{- $component := print "pg-" $id }}
-  {{- $apiClients = append $apiClients $component }}
+{{- range $component := $agents }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres")) }}
 {{- end }}
 
-{{- include "holdfast.networkPolicy" (dict "root" . "component" "gateway" "from" $apiClients "ports" (list "http")) }}
+{{- include "holdfast.networkPolicy" (dict "root" . "component" "gateway" "from" (append $services "test") "ports" (list "http")) }}
     - ports: [{port: traffic}]
     {{- with $policy.controlFrom }}
     - ports: [{port: http}]

@@ -8,7 +8,7 @@ holdfast:
     cluster: {{ quote .id }}
     node: {{ .id }}-${POD_INDEX}
     shutdown-switchover:
-      url: {{ include "holdfast.controlUrl" .root }}
+      url: {{ include "holdfast.serviceUrl" (dict "root" .root "component" "failover") }}
       token: ${AGENT_TOKEN}
       timeout: {{ .values.switchoverTimeoutSeconds }}s
     postgres:

@@ -16,11 +16,17 @@ data:
   {{- if hasSuffix "-token" . }}
   {{ . }}-sha256: {{ sha256sum $value | b64enc | quote }}
   {{- end }}
+  {{- if eq . "service-token" }}
+  {{- /* The control services derive these tokens from the service token. */}}
+  {{- range list "gateway-stats" "node-control" "host-control" }}
+  {{ . }}-token-sha256: {{ print . ":" $value | sha256sum | sha256sum | b64enc | quote }}
+  {{- end }}
+  {{- end }}
   {{- end }}
 {{- end }}
 
 {{- if not .Values.auth.existingSecret }}
-  {{- $keys := list "admin-token" "read-token" "service-token" "agent-token" "store-password" }}
+  {{- $keys := list "admin-token" "read-token" "metrics-token" "service-token" "gateway-token" "agent-token" "store-password" }}
   {{- include "holdfast.generatedSecret" (dict "root" . "component" "auth" "keys" $keys) }}
 {{- end }}
 {{- range $id, $cluster := include "holdfast.postgresClusters" . | fromYaml }}

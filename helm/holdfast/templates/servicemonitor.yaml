@@ -17,5 +17,5 @@ spec:
       path: /actuator/prometheus
       interval: {{ .Values.serviceMonitor.interval }}
       authorization:
-        credentials: {name: {{ include "holdfast.authSecret" . | quote }}, key: read-token}
+        credentials: {name: {{ include "holdfast.authSecret" . | quote }}, key: metrics-token}
 {{- end }}

@@ -72,7 +72,8 @@ container:
     - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
     - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
     {{- else }}
-    {{- include "holdfast.secretEnv" (list "HOLDFAST_ACCESS_SERVICETOKEN" $auth "service-token") | nindent 4 }}
+    {{- $token := eq .component "gateway" | ternary "gateway-token" "service-token" }}
+    {{- include "holdfast.secretEnv" (list "HOLDFAST_ACCESS_SERVICETOKEN" $auth $token) | nindent 4 }}
     {{- end }}
     {{- $store := $values.store.external }}
     {{- if $store.url }}
@@ -140,5 +141,17 @@ spec:
     {{- include "holdfast.selector" $service | nindent 4 }}
   ports:
     - {name: http, port: {{ $port }}}
+{{- if has $component (list "region" "failover") }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "holdfast.metadata" $service | nindent 2 }}
+spec:
+  selector:
+    {{- include "holdfast.selector" $service | nindent 4 }}
+  ports:
+    - {name: http, port: {{ $port }}}
+{{- end }}
 {{- include "holdfast.disruptionBudget" $service }}
 {{- end }}

@@ -61,7 +61,7 @@
   {{- end }}
 {{- end }}
 
-{{- $tokens := list "admin" "read" "service" "agent" }}
+{{- $tokens := include "holdfast.tokens" . | fromYamlArray }}
 {{- range $index, $token := .Values.auth.tokens }}
   {{- if has $token.name $tokens }}
     {{- fail (printf "auth.tokens[%d].name must differ from %v (got %q)" $index $tokens $token.name) }}

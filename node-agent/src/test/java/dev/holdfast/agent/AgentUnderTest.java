@@ -75,7 +75,7 @@ final class AgentUnderTest implements AutoCloseable {
                 "logging.structured.format.console", "",
                 "holdfast.access.tokens[0].name", "failover-service",
                 "holdfast.access.tokens[0].sha256", TokenDirectory.sha256(TOKEN),
-                "holdfast.access.tokens[0].scopes", "service",
+                "holdfast.access.tokens[0].scopes", "node-control",
                 "holdfast.access.tokens[1].name", "otto",
                 "holdfast.access.tokens[1].sha256", TokenDirectory.sha256("operate-token"),
                 "holdfast.access.tokens[1].scopes", "operate"));

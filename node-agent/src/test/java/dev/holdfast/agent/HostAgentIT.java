@@ -73,7 +73,7 @@ class HostAgentIT {
                                         "--holdfast.agent.state-directory=" + directory,
                                         "--holdfast.access.tokens[0].name=region-service",
                                         "--holdfast.access.tokens[0].sha256=" + TokenDirectory.sha256("service-token"),
-                                        "--holdfast.access.tokens[0].scopes=service",
+                                        "--holdfast.access.tokens[0].scopes=host-control",
                                         "--holdfast.access.tokens[1].name=otto",
                                         "--holdfast.access.tokens[1].sha256=" + TokenDirectory.sha256("admin-token"),
                                         "--holdfast.access.tokens[1].scopes=admin"),

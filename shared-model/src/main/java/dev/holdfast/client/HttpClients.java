@@ -1,5 +1,11 @@
 package dev.holdfast.client;
 
+import dev.holdfast.api.GatewayNodesApi;
+import dev.holdfast.api.GatewayTrafficApi;
+import dev.holdfast.api.RegionTrafficApi;
+import dev.holdfast.api.access.Scope;
+import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.host.HostApi;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -16,6 +22,14 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 /** Creates HTTP clients that always have a connect timeout and a response timeout. */
 public final class HttpClients {
 
+    /** The interfaces that gateways and agents serve. */
+    private static final Map<Class<?>, Scope> AUDIENCES = Map.of(
+            GatewayNodesApi.class, Scope.GATEWAY_STATS,
+            GatewayTrafficApi.class, Scope.GATEWAY_STATS,
+            RegionTrafficApi.class, Scope.GATEWAY_STATS,
+            AgentApi.class, Scope.NODE_CONTROL,
+            HostApi.class, Scope.HOST_CONTROL);
+
     private final RestClient.Builder builder;
     private final HttpClient http;
     private final Optional<String> serviceToken;
@@ -24,7 +38,7 @@ public final class HttpClients {
      * Creates the factory.
      *
      * @param builder is copied for each client
-     * @param serviceToken sent only to other Holdfast services
+     * @param serviceToken sent only to control services; gateways and agents receive a token that is derived from it
      */
     public HttpClients(RestClient.Builder builder, Duration connectTimeout, Optional<String> serviceToken) {
         this.builder = builder;
@@ -45,7 +59,8 @@ public final class HttpClients {
     public <T> T service(Class<T> api, URI address, Duration timeout) {
         RestClient.Builder service =
                 withTimeout(timeout).baseUrl(address.toString()).requestInterceptor(CallHeaders.interceptor());
-        serviceToken.ifPresent(token -> service.defaultHeader(HttpHeaders.AUTHORIZATION, "Bearer " + token));
+        serviceToken.ifPresent(
+                token -> service.defaultHeader(HttpHeaders.AUTHORIZATION, "Bearer " + tokenFor(api, token)));
         return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(service.build()))
                 .build()
                 .createClient(api);
@@ -59,6 +74,12 @@ public final class HttpClients {
     /** Returns a thread-safe supplier of immutable snapshots: one client per current address, keyed by base URL. */
     public <T> Supplier<Map<String, T>> byAddress(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
         return new ClientCache<>(addresses, address -> service(api, address, timeout));
+    }
+
+    /** A gateway or agent could replay the token that it receives, so that token is valid only for its own API. */
+    static String tokenFor(Class<?> api, String serviceToken) {
+        Scope audience = AUDIENCES.get(api);
+        return audience == null ? serviceToken : audience.deriveToken(serviceToken);
     }
 
     private RestClient.Builder withTimeout(Duration timeout) {

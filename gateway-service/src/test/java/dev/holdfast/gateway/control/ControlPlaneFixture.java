@@ -52,7 +52,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 "--holdfast.gateway.snapshot-file=" + directory.resolve("snapshot.json"),
                 "--logging.structured.format.console=",
                 "--spring.lifecycle.timeout-per-shutdown-phase=2s"));
-        String[] scopes = {"read", "operate", "admin"};
+        String[] scopes = {"read", "operate", "admin", "gateway", "gateway-stats"};
         for (int i = 0; i < scopes.length; i++) {
             String prefix = "--holdfast.access.tokens[" + i + "].";
             args.add(prefix + "name=a-" + scopes[i]);
@@ -108,7 +108,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                                 .build());
     }
 
-    /** Returns a client with a token of the given scope: read, operate or admin. */
+    /** Returns a client with a token of the given scope: read, operate, admin, gateway or gateway-stats. */
     public WebTestClient clientWithScope(String scope) {
         return anonymousClient()
                 .mutate()

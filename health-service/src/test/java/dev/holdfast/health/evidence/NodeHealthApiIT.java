@@ -74,7 +74,7 @@ class NodeHealthApiIT {
     @DynamicPropertySource
     static void settings(DynamicPropertyRegistry registry) {
         PostgresForTests.freshDatabase().register(registry);
-        String[] scopes = {"read", "operate", "service"};
+        String[] scopes = {"read", "operate", "gateway"};
         for (int i = 0; i < scopes.length; i++) {
             String scope = scopes[i];
             String prefix = "holdfast.access.tokens[" + i + "].";
@@ -204,8 +204,8 @@ class NodeHealthApiIT {
 
     @Test
     void acceptsHintsWithOrWithoutBody() throws Exception {
-        mvc.perform(as("service", post("/api/v1/nodes/shop-1/hints"))).andExpect(status().isAccepted());
-        mvc.perform(as("service", post("/api/v1/nodes/shop-1/hints"))
+        mvc.perform(as("gateway", post("/api/v1/nodes/shop-1/hints"))).andExpect(status().isAccepted());
+        mvc.perform(as("gateway", post("/api/v1/nodes/shop-1/hints"))
                         .contentType(MediaType.APPLICATION_JSON)
                         .content("{\"failures\": 3}"))
                 .andExpect(status().isAccepted());

@@ -12,8 +12,8 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Settings of the switchover that a primary requests before it stops with its agent.
  *
- * @param url base URL of the control API; empty disables the switchover
- * @param token bearer token with the scope {@code operate}; required with {@code url}
+ * @param url base URL of failover-service; empty disables the switchover
+ * @param token bearer token with the scope {@code agent}; required with {@code url}
  * @param timeout longest delay of the shutdown
  */
 @ConfigurationProperties(ShutdownSwitchoverSettings.PREFIX)
@@ -33,7 +33,7 @@ public record ShutdownSwitchoverSettings(
         }
         if (url.isPresent() && token.orElse("").isBlank()) {
             throw new IllegalArgumentException(
-                    PREFIX + ".token is required with " + PREFIX + ".url; use a token with the scope operate");
+                    PREFIX + ".token is required with " + PREFIX + ".url; use a token with the scope agent");
         }
     }
 

@@ -93,6 +93,6 @@ class AgentController {
         Authentication caller = SecurityContextHolder.getContext().getAuthentication();
         return caller != null
                 && caller.getAuthorities().stream()
-                        .anyMatch(authority -> Scope.SERVICE.authority().equals(authority.getAuthority()));
+                        .anyMatch(authority -> Scope.NODE_CONTROL.authority().equals(authority.getAuthority()));
     }
 }

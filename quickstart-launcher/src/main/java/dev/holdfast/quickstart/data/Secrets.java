@@ -69,9 +69,17 @@ public final class Secrets {
 
     /** Returns the secret's SHA-256 in hexadecimal, the form in which services are configured with tokens. */
     public String hash(String name) throws IOException {
+        return sha256(get(name));
+    }
+
+    /** Returns the hash of the token that a control service derives from the named secret for {@code scope}. */
+    public String derivedHash(String name, String scope) throws IOException {
+        return sha256(sha256(scope + ":" + get(name)));
+    }
+
+    private static String sha256(String text) {
         try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(get(name).getBytes(StandardCharsets.UTF_8));
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available", e);

@@ -323,16 +323,27 @@ public final class Services {
         return gateways;
     }
 
-    /** Gives each service the hashes of all tokens, and the plaintext only of its own. */
+    /** Gives each process the hashes of all tokens, and the plaintext only of its own, if it calls other services. */
     private Map<String, Object> access(String service) throws IOException {
         List<Map<String, Object>> tokens = new ArrayList<>();
         for (String scope : List.of(Secrets.ADMIN, Secrets.OPERATE, Secrets.READ)) {
-            tokens.add(Map.of("name", scope, "sha256", secrets.hash(scope), "scopes", List.of(scope)));
+            tokens.add(token(scope, secrets.hash(scope), scope));
         }
-        for (String caller : List.of(REGION, HEALTH, FAILOVER, GATEWAY, AGENT)) {
-            tokens.add(Map.of("name", caller, "sha256", secrets.hash(caller), "scopes", List.of("service")));
+        tokens.add(token(GATEWAY, secrets.hash(GATEWAY), "gateway"));
+        for (String caller : List.of(REGION, FAILOVER)) {
+            tokens.add(token(caller, secrets.hash(caller), "service"));
+            for (String scope : List.of("gateway-stats", caller.equals(REGION) ? "host-control" : "node-control")) {
+                tokens.add(token(caller + "." + scope, secrets.derivedHash(caller, scope), scope));
+            }
         }
-        return Map.of("holdfast.access.tokens", tokens, "holdfast.access.service-token", secrets.get(module(service)));
+        return List.of(REGION, FAILOVER, GATEWAY).contains(service)
+                ? Map.of("holdfast.access.tokens", tokens, "holdfast.access.service-token", secrets.get(service))
+                : Map.of("holdfast.access.tokens", tokens);
+    }
+
+    /** Returns an entry of {@code holdfast.access.tokens}. */
+    public static Map<String, Object> token(String name, String sha256, String scope) {
+        return Map.of("name", name, "sha256", sha256, "scopes", List.of(scope));
     }
 
     /** The name, ports and settings of one process. */

@@ -13,7 +13,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The bearer tokens of this installation.
  *
  * @param tokens the accepted tokens; if empty, no caller can authenticate
- * @param serviceToken the plaintext token with which this service calls other services; empty if it calls none
+ * @param serviceToken the plaintext token with which this process calls the control services: one with the scope
+ *     {@code service} for region-service and failover-service, and one with the scope {@code gateway} for a gateway.
+ *     The tokens for calls to gateways and agents are derived from it. health-service and the agents need none.
  */
 @ConfigurationProperties("holdfast.access")
 public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> serviceToken) {
@@ -33,7 +35,8 @@ public record AccessSettings(@DefaultValue List<Token> tokens, Optional<String> 
      *
      * @param name the name of the holder, which is recorded in the journal
      * @param sha256 the SHA-256 of the token, as 64 hexadecimal digits
-     * @param scopes at least one
+     * @param scopes at least one of {@code read}, {@code operate}, {@code admin}, {@code metrics}, {@code service},
+     *     {@code gateway}, {@code agent}, {@code gateway-stats}, {@code node-control} and {@code host-control}
      */
     public record Token(String name, String sha256, Set<Scope> scopes) {
 

@@ -1,8 +1,12 @@
 package dev.holdfast.api.access;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.springframework.web.util.UriUtils;
 
 /** Determines the scope that a request requires. The API proxy and every service apply this rule. */
 public final class RequiredScope {
@@ -19,30 +23,40 @@ public final class RequiredScope {
     private static final Pattern SWITCH_PATHS =
             Pattern.compile("/api/v1/(routing-controls(/.*)?|safety-rules/[^/]+/master-switch)");
 
-    /** Only Holdfast's own services may command agents. Operator requests go through failover-service. */
-    private static final Set<String> AGENT_COMMAND_PATHS =
-            Set.of("/api/v1/agent/commands", "/api/v1/agent/checks", "/api/v1/agent/reload");
-
-    /** Host agents are likewise restricted to Holdfast's own services. */
-    private static final String HOST_AGENT_PREFIX = "/api/v1/host/";
-
     private RequiredScope() {}
 
     /**
-     * Returns the scope required for {@code method} on {@code path}; empty if the request is public.
+     * Returns whether a caller may send {@code method} to {@code rawPath}.
+     *
+     * @param rawPath the path as it was received, with percent-encoding
+     * @param authorities the caller's {@linkplain TokenHolder#authorities() authorities}
+     */
+    public static boolean isSatisfied(String method, String rawPath, Collection<String> authorities) {
+        Optional<Scope> required = of(method, rawPath);
+        if (required.isEmpty() || authorities.contains(required.get().authority())) {
+            return true;
+        }
+        String path = decode(rawPath);
+        return Arrays.stream(Scope.values())
+                .anyMatch(scope -> authorities.contains(scope.authority()) && scope.lists(method, path));
+    }
+
+    /**
+     * Returns the scope that a request requires unless the caller has a scope that lists it; empty if it is public.
      *
      * <p>Reads require READ. Commands (POST), node admin states and heartbeats, fault injection, routing controls and
-     * master switches require OPERATE. Agent commands require SERVICE. All other changes require ADMIN.
+     * master switches require OPERATE. All other changes require ADMIN. People cannot command agents directly.
      */
-    public static Optional<Scope> of(String method, String path) {
-        if (READ_METHODS.contains(method) && isPublic(path)) {
-            return Optional.empty();
-        }
+    public static Optional<Scope> of(String method, String rawPath) {
+        String path = decode(rawPath);
         if (READ_METHODS.contains(method)) {
-            return Optional.of(Scope.READ);
+            return isPublic(path) ? Optional.empty() : Optional.of(Scope.READ);
         }
-        if (AGENT_COMMAND_PATHS.contains(path) || path.startsWith(HOST_AGENT_PREFIX)) {
-            return Optional.of(Scope.SERVICE);
+        if (path.startsWith("/api/v1/agent/")) {
+            return Optional.of(Scope.NODE_CONTROL);
+        }
+        if (path.startsWith("/api/v1/host/")) {
+            return Optional.of(Scope.HOST_CONTROL);
         }
         if (method.equals("POST")
                 || (method.equals("PUT") && NODE_OPERATION_PATHS.matcher(path).matches())
@@ -51,6 +65,11 @@ public final class RequiredScope {
             return Optional.of(Scope.OPERATE);
         }
         return Optional.of(Scope.ADMIN);
+    }
+
+    /** Handlers are selected by the decoded path. Spring Security's firewall has already rejected encoded slashes. */
+    private static String decode(String rawPath) {
+        return UriUtils.decode(rawPath, StandardCharsets.UTF_8);
     }
 
     private static boolean isPublic(String path) {

@@ -1,8 +1,14 @@
 package dev.holdfast.api.access;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
-/** The permissions of a token. Each scope includes the preceding ones. */
+/**
+ * The permissions of a token. READ, OPERATE and ADMIN are for people, and each includes the preceding ones. Every other
+ * scope lists the only requests that it allows. See ADR 44.
+ */
 public enum Scope {
     /** Reading all resources. */
     READ,
@@ -10,15 +16,70 @@ public enum Scope {
     OPERATE,
     /** Declaring and deleting regions, clusters and nodes; overriding safety rules. */
     ADMIN,
-    /** Acting on behalf of users, as Holdfast's own services do. */
-    SERVICE;
+    /** Scraping metrics. */
+    METRICS("GET /actuator/prometheus"),
+    /** Calls between control services, which can act on behalf of users. */
+    SERVICE(
+            "GET /api/v1/nodes/*",
+            "PUT /api/v1/nodes/*/admin-state",
+            "POST /api/v1/nodes/*/probe",
+            "GET /api/v1/clusters/*/replication",
+            "POST /api/v1/clusters/*/switchover"),
+    /** Calls from a gateway to the control services. */
+    GATEWAY("GET /api/v1/routing-feed", "POST /api/v1/nodes/*/hints"),
+    /** Calls from the agent of a primary that is shutting down. */
+    AGENT("GET /api/v1/clusters/*/primary", "POST /api/v1/clusters/*/switchover"),
+    /** Calls from the control services to a gateway. */
+    GATEWAY_STATS("GET /api/v1/gateway/nodes/*", "GET /api/v1/gateway/clusters/*/nodes", "GET /api/v1/gateway/traffic"),
+    /** Calls from failover-service to a PostgreSQL agent. */
+    NODE_CONTROL(
+            "GET /api/v1/agent/state",
+            "POST /api/v1/agent/commands",
+            "POST /api/v1/agent/checks",
+            "POST /api/v1/agent/reload"),
+    /** Calls from region-service to a host agent. */
+    HOST_CONTROL(
+            "GET /api/v1/host/instances",
+            "PUT /api/v1/host/instances/*",
+            "DELETE /api/v1/host/instances/*",
+            "GET /api/v1/host/instances/*/output");
+
+    @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of immutable patterns.
+    private final List<Pattern> requests;
+
+    /** Each request is a method and a path in which {@code *} matches one segment. */
+    Scope(String... requests) {
+        this.requests = Arrays.stream(requests)
+                .map(request -> Pattern.compile(request.replace("*", "[^/]+")))
+                .toList();
+    }
+
+    /** Returns the name that settings and messages use, such as {@code node-control}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 
     /** Returns the name of the scope as a Spring Security authority. */
     public String authority() {
-        return "SCOPE_" + name().toLowerCase(Locale.ROOT);
+        return "SCOPE_" + id();
     }
 
+    /** Returns whether this scope grants everything that {@code other} grants. */
     public boolean includes(Scope other) {
-        return compareTo(other) >= 0;
+        return this == other || (compareTo(ADMIN) <= 0 && compareTo(other) > 0);
+    }
+
+    /**
+     * Derives the token that a control service presents to the processes that this scope addresses: the SHA-256 of
+     * {@code ID:SERVICE_TOKEN} as 64 hexadecimal digits. A recipient cannot recover the service token from it, or
+     * derive another scope's token.
+     */
+    public String deriveToken(String serviceToken) {
+        return TokenDirectory.sha256(id() + ":" + serviceToken);
+    }
+
+    boolean lists(String method, String path) {
+        String request = method + " " + path;
+        return requests.stream().anyMatch(pattern -> pattern.matcher(request).matches());
     }
 }

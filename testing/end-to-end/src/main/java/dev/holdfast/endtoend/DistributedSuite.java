@@ -282,8 +282,12 @@ public final class DistributedSuite implements AutoCloseable {
                 networks.stream()
                         .map(network -> "http://" + network.innerAddress() + ":" + OBSERVER_PORT)
                         .toList());
-        settings.put("holdfast.access.service-token", secrets.get("service"));
-        settings.put("holdfast.access.tokens", List.of(token(Secrets.ADMIN, "admin"), token("service", "service")));
+        if (service.equals(Services.GATEWAY)) {
+            settings.put("holdfast.access.service-token", secrets.get("gateway"));
+        } else if (service.equals(Services.REGION) || service.equals(Services.FAILOVER)) {
+            settings.put("holdfast.access.service-token", secrets.get("service"));
+        }
+        settings.put("holdfast.access.tokens", tokens());
         List<String> command = new ArrayList<>(commandPrefix);
         command.add(Jvm.executable());
         command.addAll(Services.jvmOptions(service));
@@ -336,8 +340,15 @@ public final class DistributedSuite implements AutoCloseable {
         return ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
     }
 
-    private Map<String, Object> token(String name, String scope) throws IOException {
-        return Map.of("name", name, "sha256", secrets.hash(name), "scopes", List.of(scope));
+    private List<Map<String, Object>> tokens() throws IOException {
+        List<Map<String, Object>> tokens = new ArrayList<>();
+        for (String scope : List.of(Secrets.ADMIN, "service", "gateway")) {
+            tokens.add(Services.token(scope, secrets.hash(scope), scope));
+        }
+        for (String scope : List.of("gateway-stats", "node-control")) {
+            tokens.add(Services.token(scope, secrets.derivedHash("service", scope), scope));
+        }
+        return tokens;
     }
 
     /** Returns the namespace of an observer. Observers are numbered from 1. */

@@ -30,6 +30,7 @@ class ComposeIT {
         try {
             shell.run(UP + " --build");
             Installation first = connect();
+            assertGatewayIsConfined();
             first.underLoad("docker kill", () -> killAndRestart(first));
             String rows = first.checksum();
             String failover = first.database().latestReport().path("id").asString();
@@ -50,6 +51,19 @@ class ComposeIT {
             System.out.println(shell.attempt("docker compose logs --tail 200").output());
             shell.run("docker compose down --volumes --timeout 0");
         }
+    }
+
+    private void assertGatewayIsConfined() throws Exception {
+        assertThat(shell.run("docker compose exec -T db-1 ls /etc/holdfast/secrets")
+                        .lines())
+                .filteredOn(file -> !file.endsWith("-sha256"))
+                .containsExactly("postgres-password");
+        String curl = "docker compose exec -T gateway curl -s -o /dev/null -w '%{http_code}'"
+                + " -H 'Authorization: Bearer " + secret("gateway-token") + "' ";
+        assertThat(shell.run(curl + "-X PUT http://region:9101/api/v1/regions/other"))
+                .isEqualTo("403");
+        assertThat(shell.run(curl + "-X POST http://db-1:9401/api/v1/agent/commands"))
+                .isEqualTo("403");
     }
 
     private void killAndRestart(Installation installation) throws Exception {
@@ -81,6 +95,6 @@ class ComposeIT {
     }
 
     private String secret(String name) throws Exception {
-        return shell.run("docker compose exec -T gateway cat /etc/holdfast/secrets/" + name);
+        return shell.run("docker compose exec -T region cat /etc/holdfast/secrets/" + name);
     }
 }

@@ -75,6 +75,7 @@ class HelmInstallIT {
         shell.run("helm upgrade" + RELEASE + VALUES + WAIT);
 
         assertThat(shell.run("helm test holdfast --logs")).contains("ok: committed to db");
+        assertGatewayIsConfined();
     }
 
     /** Helm 4.2.0's --dry-run=server accepts objects that the API server rejects, so kubectl validates them. */
@@ -210,6 +211,15 @@ class HelmInstallIT {
                         .path("state")
                         .asString())
                 .isEqualTo("COMPLETED");
+    }
+
+    private void assertGatewayIsConfined() throws Exception {
+        String curl = "exec deployment/holdfast-gateway -- bash -c 'curl -s -o /dev/null -w %{http_code}"
+                + " -H \"Authorization: Bearer $HOLDFAST_ACCESS_SERVICETOKEN\" ";
+        assertThat(kubectl(curl + "-X PUT http://holdfast-region:9101/api/v1/regions/other'"))
+                .isEqualTo("403");
+        assertThat(kubectl(curl + "-X POST http://holdfast-pg-db-0:9401/api/v1/agent/commands'"))
+                .isEqualTo("403");
     }
 
     /** Leaves a process in the pod that runs the command once the API server is unreachable. */

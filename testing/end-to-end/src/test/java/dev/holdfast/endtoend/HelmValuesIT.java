@@ -2,9 +2,17 @@ package dev.holdfast.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,7 +21,7 @@ class HelmValuesIT {
 
     private static final Shell SHELL = new Shell(Map.of());
     private static final String TEMPLATE = "helm template holdfast helm/holdfast --set image.registry=example"
-            + " -f end-to-end-tests/src/test/resources/helm/values.yaml ";
+            + " -f testing/end-to-end/src/test/resources/helm/values.yaml ";
 
     @BeforeAll
     static void requireHelm() throws Exception {
@@ -87,5 +95,22 @@ class HelmValuesIT {
                 .isEqualTo(SHELL.run(command))
                 .contains("kind: ServiceMonitor", "kind: HorizontalPodAutoscaler", "kind: NetworkPolicy")
                 .doesNotContain("kind: Secret", "ClusterRole", "component: store");
+    }
+
+    @Test
+    void derivesTheSameTokenHashesAsGenerateSecrets(@TempDir Path directory) throws Exception {
+        String secret = SHELL.run(TEMPLATE + "--show-only templates/secrets.yaml");
+        Files.writeString(directory.resolve("service-token"), secretValue(secret, "service-token"));
+        SHELL.run("deploy/generate-secrets " + directory);
+        for (String scope : List.of("service", "gateway-stats", "node-control", "host-control")) {
+            String key = scope + "-token-sha256";
+            assertThat(directory.resolve(key)).hasContent(secretValue(secret, key));
+        }
+    }
+
+    private static String secretValue(String manifest, String key) {
+        Matcher value = Pattern.compile(" " + key + ": \"(.+)\"").matcher(manifest);
+        assertThat(value.find()).as(key).isTrue();
+        return new String(Base64.getDecoder().decode(value.group(1)), StandardCharsets.UTF_8);
     }
 }

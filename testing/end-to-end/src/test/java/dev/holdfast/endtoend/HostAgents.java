@@ -48,6 +48,7 @@ final class HostAgents implements AutoCloseable {
     int start(String host) throws IOException {
         int port = FreePort.find();
         Path state = Files.createDirectories(directory.resolve(host));
+        String token = digest(("host-control:" + quickstart.secret(Services.REGION)).getBytes(StandardCharsets.UTF_8));
         Map<String, Object> settings = Map.of(
                 "server.port",
                 port,
@@ -58,10 +59,8 @@ final class HostAgents implements AutoCloseable {
                 "holdfast.agent.state-directory",
                 state.toString(),
                 "holdfast.access.tokens",
-                List.of(Map.of(
-                        "name", Services.REGION,
-                        "sha256", digest(quickstart.secret(Services.REGION).getBytes(StandardCharsets.UTF_8)),
-                        "scopes", List.of("service"))));
+                List.of(Services.token(
+                        Services.REGION, digest(token.getBytes(StandardCharsets.UTF_8)), "host-control")));
         ProcessBuilder agent = new ProcessBuilder(
                         Jvm.executable(),
                         "-Xmx96m",

@@ -8,9 +8,8 @@ import dev.holdfast.api.access.TokenHolder;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.gateway.control.problem.ProblemWriter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -95,24 +94,19 @@ public class AccessConfiguration {
 
     private static ReactiveAuthorizationManager<AuthorizationContext> byRequiredScope() {
         return (authentication, context) -> {
-            Optional<Scope> required = requiredScope(context.getExchange().getRequest());
-            if (required.isEmpty()) {
-                return Mono.just(new AuthorizationDecision(true));
-            }
-            String authority = required.get().authority();
+            ServerHttpRequest request = context.getExchange().getRequest();
             return authentication
-                    .map(caller -> caller.getAuthorities().stream()
-                            .anyMatch(granted -> authority.equals(granted.getAuthority())))
-                    .defaultIfEmpty(false)
+                    .map(caller -> AuthorityUtils.authorityListToSet(caller.getAuthorities()))
+                    .defaultIfEmpty(Set.of())
+                    .map(granted ->
+                            RequiredScope.isSatisfied(request.getMethod().name(), path(request), granted))
                     .map(AuthorizationDecision::new);
         };
     }
 
-    private static Optional<Scope> requiredScope(ServerHttpRequest request) {
-        // Use the same path as handler mapping, so that no header or context path can disguise it.
-        return RequiredScope.of(
-                request.getMethod().name(),
-                request.getPath().pathWithinApplication().value());
+    /** Returns the same path as handler mapping uses, so that no header or context path can disguise it. */
+    private static String path(ServerHttpRequest request) {
+        return request.getPath().pathWithinApplication().value();
     }
 
     private static ServerAuthenticationEntryPoint unauthenticated(ProblemWriter problemWriter) {
@@ -129,7 +123,9 @@ public class AccessConfiguration {
     private static ServerAccessDeniedHandler forbidden(ProblemWriter problemWriter) {
         return (exchange, denied) -> {
             ServerHttpRequest request = exchange.getRequest();
-            String scope = requiredScope(request).orElse(Scope.READ).name().toLowerCase(Locale.ROOT);
+            String scope = RequiredScope.of(request.getMethod().name(), path(request))
+                    .orElse(Scope.READ)
+                    .id();
             String detail = "%s %s requires a token with the %s scope."
                     .formatted(request.getMethod(), request.getPath().value(), scope);
             return problemWriter.write(exchange, ProblemCode.FORBIDDEN, detail, List.of());

@@ -384,6 +384,13 @@ class ApiProxyTest {
         String cluster = "/api/v1/clusters/shop";
         String drain = "/api/v1/nodes/node-1/drain";
         plane.anonymousClient().get().uri(cluster).exchange().expectStatus().isUnauthorized();
+        for (String scope : List.of("gateway", "gateway-stats")) {
+            WebTestClient client = plane.clientWithScope(scope);
+            client.get().uri(cluster).exchange().expectStatus().isForbidden();
+            client.delete().uri(cluster).exchange().expectStatus().isForbidden();
+        }
+        WebTestClient stats = plane.clientWithScope("gateway-stats");
+        stats.get().uri("/api/v1/gateway/traffic").exchange().expectStatus().isOk();
         plane.clientWithScope("wrong")
                 .get()
                 .uri(cluster)

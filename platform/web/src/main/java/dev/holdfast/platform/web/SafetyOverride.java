@@ -4,7 +4,9 @@ import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 
 /**
@@ -27,10 +29,11 @@ public final class SafetyOverride {
      */
     public static void requireAllowed(String override, Optional<String> reason) {
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
-        boolean isAdmin = authentication != null
-                && authentication.getAuthorities().stream()
-                        .anyMatch(authority -> Scope.ADMIN.authority().equals(authority.getAuthority()));
-        if (!isAdmin) {
+        // failover-service repeats a user's override when it sets an admin state.
+        boolean isAllowed = authentication != null
+                && AuthorityUtils.authorityListToSet(authentication.getAuthorities()).stream()
+                        .anyMatch(Set.of(Scope.ADMIN.authority(), Scope.SERVICE.authority())::contains);
+        if (!isAllowed) {
             throw new ProblemException(ProblemCode.FORBIDDEN, override + " requires a token with the scope admin.");
         }
         if (reason.filter(given -> !given.isBlank()).isEmpty()) {

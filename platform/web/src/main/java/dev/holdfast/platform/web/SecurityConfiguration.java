@@ -7,7 +7,6 @@ import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.api.access.TokenHolder;
 import dev.holdfast.api.problem.ProblemCode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -71,14 +70,10 @@ class SecurityConfiguration {
     }
 
     private static AuthorizationManager<RequestAuthorizationContext> byRequiredScope() {
-        return (authentication, context) -> {
-            String path = context.getRequest().getRequestURI();
-            return RequiredScope.of(context.getRequest().getMethod(), path)
-                    .map(Scope::authority)
-                    .map(needed -> new AuthorizationDecision(authentication.get().getAuthorities().stream()
-                            .anyMatch(authority -> needed.equals(authority.getAuthority()))))
-                    .orElseGet(() -> new AuthorizationDecision(true));
-        };
+        return (authentication, context) -> new AuthorizationDecision(RequiredScope.isSatisfied(
+                context.getRequest().getMethod(),
+                context.getRequest().getRequestURI(),
+                AuthorityUtils.authorityListToSet(authentication.get().getAuthorities())));
     }
 
     private static String missingScopeMessage(String method, String path) {
@@ -86,9 +81,7 @@ class SecurityConfiguration {
                 .formatted(
                         method,
                         path,
-                        RequiredScope.of(method, path)
-                                .map(scope -> scope.name().toLowerCase(Locale.ROOT))
-                                .orElse("read"));
+                        RequiredScope.of(method, path).map(Scope::id).orElse("read"));
     }
 
     private static DefaultOAuth2AuthenticatedPrincipal principal(TokenHolder holder) {

@@ -78,7 +78,7 @@ class WebAutoConfigurationTest {
         "GET, admin, 200",
         "POST, admin, 200",
         "PUT, admin, 200",
-        "PUT, service, 200"
+        "PUT, service, 403"
     })
     void authorizesRequestsByScope(String method, String scope, int status) throws Exception {
         MockHttpServletRequestBuilder request = switch (method) {
@@ -102,7 +102,7 @@ class WebAutoConfigurationTest {
     void trustsOnBehalfOfHeaderOnlyFromServices() throws Exception {
         mvc.perform(as("read", get("/api/v1/caller")).header("X-Holdfast-On-Behalf-Of", "root"))
                 .andExpect(content().string("a-read"));
-        mvc.perform(as("service", get("/api/v1/caller")).header("X-Holdfast-On-Behalf-Of", "alice"))
+        mvc.perform(as("service", get("/api/v1/nodes/caller")).header("X-Holdfast-On-Behalf-Of", "alice"))
                 .andExpect(content().string("alice via a-service"));
     }
 
@@ -208,7 +208,7 @@ class WebAutoConfigurationTest {
             return retries;
         }
 
-        @GetMapping("/api/v1/caller")
+        @GetMapping({"/api/v1/caller", "/api/v1/nodes/caller"})
         String caller() {
             return Caller.current().name();
         }

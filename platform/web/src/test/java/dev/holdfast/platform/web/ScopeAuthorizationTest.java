@@ -1,0 +1,188 @@
+package dev.holdfast.platform.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.request;
+
+import dev.holdfast.api.access.OnBehalfOf;
+import dev.holdfast.api.access.Scope;
+import dev.holdfast.api.access.TokenDirectory;
+import dev.holdfast.api.json.HoldfastJson;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpMethod;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Sends every operation of every process through the security filter chain, with a token of each scope. */
+@SpringBootTest(
+        properties = {"spring.application.name=scope-test", "spring.config.import=classpath:holdfast-defaults.yaml"})
+@AutoConfigureMockMvc
+class ScopeAuthorizationTest {
+
+    private static final Set<String> METHODS = Set.of("get", "put", "post", "patch", "delete");
+
+    private static final List<String> NODE_AGENT = List.of(
+            "GET /api/v1/agent/state",
+            "POST /api/v1/agent/commands",
+            "POST /api/v1/agent/checks",
+            "POST /api/v1/agent/reload");
+
+    private static final List<String> HOST_AGENT = List.of(
+            "GET /api/v1/host/instances",
+            "PUT /api/v1/host/instances/x",
+            "DELETE /api/v1/host/instances/x",
+            "GET /api/v1/host/instances/x/output");
+
+    private static final List<String> UNDOCUMENTED = List.of(
+            "GET /api/v1/routing-feed",
+            "GET /api/v1/routing-feed/gateways",
+            "GET /actuator",
+            "GET /actuator/info",
+            "GET /actuator/prometheus");
+
+    @Autowired
+    private MockMvc mvc;
+
+    @DynamicPropertySource
+    static void tokens(DynamicPropertyRegistry registry) {
+        for (Scope scope : Scope.values()) {
+            String prefix = "holdfast.access.tokens[" + List.of(Scope.values()).indexOf(scope) + "].";
+            registry.add(prefix + "name", scope::id);
+            registry.add(prefix + "sha256", () -> TokenDirectory.sha256(scope.id()));
+            registry.add(prefix + "scopes", scope::id);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void forbidsEverythingThatTheScopeDoesNotNeed(Scope scope) throws Exception {
+        List<String> allowed = new ArrayList<>();
+        for (String operation : operations()) {
+            int status = send(scope, operation).getStatus();
+            assertThat(status).as(operation).isIn(200, 403, 404);
+            if (status != 403) {
+                allowed.add(operation);
+            }
+        }
+        assertThat(allowed).containsExactlyInAnyOrderElementsOf(expected(scope));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POST /api/v1/%61gent/commands", "PUT /api/v1/%68ost/instances/x"})
+    void percentEncodingDoesNotBypassAgentScopes(String operation) throws Exception {
+        assertThat(send(Scope.ADMIN, operation).getStatus()).isEqualTo(403);
+    }
+
+    @Test
+    void onlyServicesActOnBehalfOfUsers() throws Exception {
+        assertThat(send(Scope.SERVICE, "POST /api/v1/clusters/x/switchover").getContentAsString())
+                .isEqualTo("alice via service");
+        assertThat(send(Scope.AGENT, "POST /api/v1/clusters/x/switchover").getContentAsString())
+                .isEqualTo("agent");
+        assertThat(send(Scope.GATEWAY, "POST /api/v1/nodes/x/hints").getContentAsString())
+                .isEqualTo("gateway");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ADMIN, 200", "SERVICE, 200", "OPERATE, 403", "AGENT, 403"})
+    void onlyAdminsAndServicesOverrideSafetyRules(Scope scope, int status) throws Exception {
+        assertThat(send(scope, "POST /api/v1/clusters/x/switchover?force=true").getStatus())
+                .isEqualTo(status);
+    }
+
+    private static List<String> expected(Scope scope) {
+        List<String> forPeople = operations().stream()
+                .filter(operation -> operation.startsWith("GET ")
+                        || !(NODE_AGENT.contains(operation) || HOST_AGENT.contains(operation)))
+                .toList();
+        return switch (scope) {
+            case READ ->
+                forPeople.stream()
+                        .filter(operation -> operation.startsWith("GET "))
+                        .toList();
+            case OPERATE ->
+                forPeople.stream()
+                        .filter(operation -> operation.matches(
+                                "(GET|POST) .*|.*/(admin-state|heartbeat|fault|master-switch|routing-controls.*)"))
+                        .toList();
+            case ADMIN -> forPeople;
+            case METRICS -> List.of("GET /actuator/prometheus");
+            case SERVICE ->
+                List.of(
+                        "GET /api/v1/nodes/x",
+                        "PUT /api/v1/nodes/x/admin-state",
+                        "POST /api/v1/nodes/x/probe",
+                        "GET /api/v1/clusters/x/replication",
+                        "POST /api/v1/clusters/x/switchover");
+            case GATEWAY -> List.of("GET /api/v1/routing-feed", "POST /api/v1/nodes/x/hints");
+            case AGENT -> List.of("GET /api/v1/clusters/x/primary", "POST /api/v1/clusters/x/switchover");
+            case GATEWAY_STATS ->
+                List.of(
+                        "GET /api/v1/gateway/nodes/x",
+                        "GET /api/v1/gateway/clusters/x/nodes",
+                        "GET /api/v1/gateway/traffic");
+            case NODE_CONTROL -> NODE_AGENT;
+            case HOST_CONTROL -> HOST_AGENT;
+        };
+    }
+
+    private static List<String> operations() {
+        List<String> operations = new ArrayList<>();
+        HoldfastJson.yamlMapper()
+                .readTree(Path.of("..", "..", "docs", "openapi.yaml"))
+                .path("paths")
+                .forEachEntry((path, item) -> item.propertyNames().stream()
+                        .filter(METHODS::contains)
+                        .forEach(method -> operations.add(
+                                method.toUpperCase(Locale.ROOT) + " " + path.replaceAll("\\{\\w+}", "x"))));
+        List.of(NODE_AGENT, HOST_AGENT, UNDOCUMENTED).forEach(operations::addAll);
+        return operations;
+    }
+
+    private MockHttpServletResponse send(Scope scope, String operation) throws Exception {
+        int space = operation.indexOf(' ');
+        HttpMethod method = HttpMethod.valueOf(operation.substring(0, space));
+        return mvc.perform(request(method, URI.create(operation.substring(space + 1)))
+                        .header("Authorization", "Bearer " + scope.id())
+                        .header(OnBehalfOf.HEADER, "alice"))
+                .andReturn()
+                .getResponse();
+    }
+
+    @SpringBootConfiguration
+    @EnableAutoConfiguration
+    @Import(CallerController.class)
+    static class Application {}
+
+    @RestController
+    static class CallerController {
+
+        @RequestMapping("/api/v1/**")
+        String caller(@RequestParam(defaultValue = "false") boolean force) {
+            if (force) {
+                SafetyOverride.requireAllowed(Optional.of("test"));
+            }
+            return Caller.current().name();
+        }
+    }
+}
