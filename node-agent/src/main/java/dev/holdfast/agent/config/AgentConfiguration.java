@@ -4,6 +4,7 @@ import dev.holdfast.agent.command.AgentRecordFile;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.command.CommandFailures;
 import dev.holdfast.agent.command.PostgresCommandHandler;
+import dev.holdfast.agent.disk.StateDirectory;
 import dev.holdfast.agent.isolation.ControlPlaneContact;
 import dev.holdfast.agent.lease.BootClock;
 import dev.holdfast.agent.lease.PrimaryLease;
@@ -37,6 +38,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
@@ -105,6 +107,7 @@ class AgentConfiguration {
 
     @Bean
     AgentRecordFile recordFile(AgentSettings settings) throws IOException {
+        StateDirectory.initialize(settings.stateDirectory().toAbsolutePath());
         return new AgentRecordFile(settings.stateDirectory().toAbsolutePath(), settings.cluster(), settings.node());
     }
 
@@ -113,7 +116,9 @@ class AgentConfiguration {
         return Thread::sleep;
     }
 
+    /** Depends on the record file, so that nothing touches the server before the state directory is checked. */
     @Bean
+    @DependsOn("recordFile")
     PostgresEngine postgresEngine(
             AgentSettings settings,
             LongSupplier nanoClock,

@@ -2,6 +2,7 @@ package dev.holdfast.agent.config;
 
 import dev.holdfast.agent.artifact.ArtifactStore;
 import dev.holdfast.agent.artifact.HttpDownloader;
+import dev.holdfast.agent.disk.StateDirectory;
 import dev.holdfast.agent.instance.InstanceContext;
 import dev.holdfast.agent.instance.InstanceLauncher;
 import dev.holdfast.agent.instance.InstanceManager;
@@ -58,6 +59,7 @@ class HostConfiguration {
 
     @Bean
     InstanceContext instanceContext(HostSettings settings) throws IOException {
+        StateDirectory.initialize(settings.stateDirectory().toAbsolutePath());
         return new InstanceContext(
                 new ArtifactStore(
                         subdirectory(settings, "artifacts"),
