@@ -585,7 +585,7 @@ Instance:
 JournalEventView:
   revision: Position in the journal. Revisions are consecutive and in commit order.
   at: Time of the event.
-  type: Event type.
+  type: Event type. Clients must tolerate types that are not listed.
   actor: User or service that caused the event.
   region: Affected region, if any.
   cluster: Affected cluster, if any.
@@ -912,7 +912,7 @@ Problem:
   title: Summary of the problem type.
   status: HTTP status code.
   detail: Human-readable cause and remedy.
-  code: Stable, machine-readable error code.
+  code: Stable, machine-readable error code. Clients must tolerate codes that are not listed.
   errors: Invalid fields. Empty if the error concerns no particular field.
   rejection: Rejection code. Present when `code` is `failover-rejected`.
   traceId: Trace ID that identifies the request in logs.

@@ -1,6 +1,5 @@
 package dev.holdfast.api;
 
-import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
@@ -14,7 +13,7 @@ import java.util.Optional;
 public record JournalEventView(
         Revision revision,
         Instant at,
-        EventType type,
+        String type,
         String actor,
         Optional<RegionId> region,
         Optional<ClusterId> cluster,
@@ -27,7 +26,7 @@ public record JournalEventView(
         return new JournalEventView(
                 event.revision(),
                 event.at(),
-                event.entry().type(),
+                event.entry().typeName(),
                 event.entry().actor(),
                 event.entry().region(),
                 event.entry().cluster(),

@@ -1,9 +1,10 @@
 package dev.holdfast.health.notification;
 
-import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.topology.RegionId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,12 @@ public record NotificationSettings(
                 "REGION_FAILED",
                 "REGION_FAILOVER_SKIPPED"
             })
-            Set<EventType> events,
+            Set<
+                            @Pattern(
+                                    regexp = JournalEventType.PATTERN,
+                                    message = "must be an event type, such as NODE_DECLARED")
+                            String>
+                    events,
 
             @DefaultValue Set<RegionId> regions) {
 

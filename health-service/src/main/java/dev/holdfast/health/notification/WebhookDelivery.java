@@ -1,6 +1,7 @@
 package dev.holdfast.health.notification;
 
 import dev.holdfast.health.notification.NotificationSettings.Webhook;
+import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
@@ -72,6 +73,10 @@ final class WebhookDelivery {
         this.delivered = counter(meters, "delivered");
         this.failed = counter(meters, "failed");
         this.aborted = counter(meters, "aborted");
+        webhook.events().stream()
+                .filter(name -> EventType.of(name) == EventType.UNKNOWN)
+                .forEach(name -> log.warn(
+                        "webhook {}: {} is not a built-in event type; check its spelling", webhook.host(), name));
     }
 
     String consumerId() {
@@ -131,7 +136,7 @@ final class WebhookDelivery {
 
     /** A node that has since been deleted has no region. */
     private boolean matchesFilter(JournalEntry entry) {
-        return webhook.events().contains(entry.type())
+        return webhook.events().contains(entry.typeName())
                 && (webhook.regions().isEmpty()
                         || entry.region()
                                 .or(() -> entry.node()

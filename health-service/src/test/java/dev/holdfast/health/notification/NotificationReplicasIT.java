@@ -68,7 +68,7 @@ class NotificationReplicasIT {
         webhook = new Webhook(
                 URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/hook"),
                 Optional.empty(),
-                Set.of(EventType.OBSERVER_LOST),
+                Set.of("OBSERVER_LOST"),
                 Set.of());
     }
 

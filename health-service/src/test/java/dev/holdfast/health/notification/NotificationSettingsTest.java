@@ -3,7 +3,6 @@ package dev.holdfast.health.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.notification.NotificationSettings.Webhook;
-import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.topology.RegionId;
 import java.net.URI;
 import java.time.Duration;
@@ -49,14 +48,14 @@ class NotificationSettingsTest {
                     assertThat(webhook.secret()).isEmpty();
                     assertThat(webhook.events())
                             .containsExactlyInAnyOrder(
-                                    EventType.NODE_BECAME_HEALTHY,
-                                    EventType.NODE_BECAME_DEGRADED,
-                                    EventType.NODE_BECAME_UNHEALTHY,
-                                    EventType.NODE_HEALTH_BECAME_UNKNOWN,
-                                    EventType.REGION_FAILED,
-                                    EventType.REGION_FAILOVER_SKIPPED,
-                                    EventType.OBSERVER_LOST,
-                                    EventType.OBSERVER_BECAME_ISOLATED);
+                                    "NODE_BECAME_HEALTHY",
+                                    "NODE_BECAME_DEGRADED",
+                                    "NODE_BECAME_UNHEALTHY",
+                                    "NODE_HEALTH_BECAME_UNKNOWN",
+                                    "REGION_FAILED",
+                                    "REGION_FAILOVER_SKIPPED",
+                                    "OBSERVER_LOST",
+                                    "OBSERVER_BECAME_ISOLATED");
                     assertThat(webhook.host()).isEqualTo("https://alerts.example.com");
                     assertThat(webhook.toString()).doesNotContain("key=1", "password");
                 });
@@ -77,7 +76,7 @@ class NotificationSettingsTest {
                             .containsExactly(new Webhook(
                                     URI.create("http://127.0.0.1:9/x"),
                                     Optional.of("long enough"),
-                                    Set.of(EventType.OPERATION_FAILED),
+                                    Set.of("OPERATION_FAILED"),
                                     Set.of(new RegionId("eu"), new RegionId("us"))));
                     assertThat(settings.timeout()).isEqualTo(Duration.ofSeconds(2));
                     assertThat(settings.maxRetryDuration()).isEqualTo(Duration.ofMinutes(10));
@@ -92,6 +91,13 @@ class NotificationSettingsTest {
                 "has a duplicate URL for http://a.example",
                 FIRST + "url=http://me:password@a.example/x",
                 "holdfast.notifications.webhooks[1].url=http://me:password@a.example/x");
+    }
+
+    @Test
+    void acceptsDeclaredEventTypesAndRejectsMalformedNames() {
+        runner.withPropertyValues(FIRST + "url=http://a.example", FIRST + "events=NOTE_EXPIRED")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertRejected("must be an event type", FIRST + "url=http://a.example", FIRST + "events=note expired");
     }
 
     private void assertRejected(String reason, String... properties) {

@@ -219,7 +219,7 @@ class WebhookDeliveryTest {
                 URI.create(
                         "http://me:pass%20word@127.0.0.1:" + server.getAddress().getPort() + "/hook"),
                 Optional.empty(),
-                Set.of(EventType.OBSERVER_LOST),
+                Set.of("OBSERVER_LOST"),
                 Set.of());
         WebhookDelivery delivery = delivery(withCredentials);
         Lease lease = lease("a");
@@ -316,7 +316,7 @@ class WebhookDeliveryTest {
         return new Webhook(
                 URI.create("http://127.0.0.1:" + port + "/hook"),
                 Optional.of(SECRET),
-                Set.of(EventType.NODE_BECAME_HEALTHY, EventType.NODE_BECAME_UNHEALTHY, EventType.OBSERVER_LOST),
+                Set.of("NODE_BECAME_HEALTHY", "NODE_BECAME_UNHEALTHY", "OBSERVER_LOST"),
                 Set.of(regions));
     }
 

@@ -2,7 +2,7 @@ package dev.holdfast.region.journal;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
@@ -11,12 +11,13 @@ import io.swagger.v3.oas.annotations.Parameter;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The journal filter as query parameters. An omitted parameter matches all events. */
 record JournalQuery(
         @Parameter(description = "Filters by event type. Repeatable.") @Nullable
-        Set<EventType> type,
+        Set<String> type,
 
         @Nullable RegionId region,
         @Nullable ClusterId cluster,
@@ -40,6 +41,11 @@ record JournalQuery(
      * compare its value.
      */
     JournalFilter toFilter() {
+        Set<String> names = type == null ? Set.of() : type;
+        require(
+                names.stream().allMatch(name -> name.matches(JournalEventType.PATTERN)),
+                "type",
+                "must be an event type, such as NODE_DECLARED");
         require(
                 actor == null || actor.codePoints().noneMatch(JournalQuery::isControlOrSurrogate),
                 "actor",
@@ -47,7 +53,7 @@ record JournalQuery(
         require(isInRange(from), "from", "must be between the years 1 and 9999");
         require(isInRange(to), "to", "must be between the years 1 and 9999");
         return new JournalFilter(
-                type == null ? Set.of() : type,
+                names.stream().<JournalEventType>map(name -> () -> name).collect(Collectors.toSet()),
                 Optional.ofNullable(region),
                 Optional.ofNullable(cluster),
                 Optional.ofNullable(node),

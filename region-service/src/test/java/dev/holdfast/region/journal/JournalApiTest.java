@@ -62,7 +62,7 @@ class JournalApiTest extends ApiTest {
 
     @Test
     void rejectsMalformedQuery() {
-        expectProblem(call(HttpMethod.GET, "/api/v1/journal?type=NOTHING"), 400, "malformed-request", "type");
+        expectProblem(call(HttpMethod.GET, "/api/v1/journal?type=not-a-type"), 400, "malformed-request", "type");
         expectProblem(call(HttpMethod.GET, "/api/v1/journal?from=yesterday"), 400, "malformed-request", "from");
         expectProblem(call(HttpMethod.GET, "/api/v1/journal?node=Not-An-Id"), 400, "malformed-request", "node");
         expectProblem(call(HttpMethod.GET, "/api/v1/journal?actor=\0"), 400, "malformed-request", "actor");

@@ -18,7 +18,7 @@ public record Problem(
         String title,
         int status,
         String detail,
-        ProblemCode code,
+        String code,
         List<FieldError> errors,
         Optional<Rejection.Code> rejection,
         Optional<String> traceId) {
@@ -29,18 +29,18 @@ public record Problem(
         errors = List.copyOf(errors);
     }
 
-    public static Problem of(ProblemCode code, String detail, List<FieldError> errors, Optional<String> traceId) {
+    public static Problem of(ProblemType code, String detail, List<FieldError> errors, Optional<String> traceId) {
         return of(new ProblemException(code, detail, errors), traceId);
     }
 
     public static Problem of(ProblemException thrown, Optional<String> traceId) {
-        ProblemCode code = thrown.code();
+        ProblemType code = thrown.code();
         return new Problem(
                 "urn:holdfast:problem:" + code.code(),
                 code.title(),
                 code.status(),
                 thrown.detail(),
-                code,
+                code.code(),
                 thrown.errors(),
                 thrown.rejection(),
                 traceId);

@@ -1,10 +1,9 @@
 package dev.holdfast.api.problem;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** The stable problem codes. Clients depend on them, so codes are only ever added. */
-public enum ProblemCode {
+/** The built-in problem types. Clients depend on them, so codes are only ever added. */
+public enum ProblemCode implements ProblemType {
     MALFORMED_REQUEST(400, "The request is malformed"),
     MALFORMED_DOCUMENT(400, "The document cannot be parsed"),
     UNKNOWN_FIELD(400, "The document has an unknown field"),
@@ -81,17 +80,17 @@ public enum ProblemCode {
         this.code = name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the HTTP status for this code. */
+    @Override
     public int status() {
         return status;
     }
 
+    @Override
     public String title() {
         return title;
     }
 
-    /** Returns the code as it appears in responses, such as {@code stale-version}. */
-    @JsonValue
+    @Override
     public String code() {
         return code;
     }

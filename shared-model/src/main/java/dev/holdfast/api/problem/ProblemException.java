@@ -11,22 +11,22 @@ public class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final ProblemCode code;
+    private final transient ProblemType code;
 
     private final transient List<FieldError> errors;
 
     private final transient Optional<Rejection.Code> rejection;
 
-    public ProblemException(ProblemCode code, String detail) {
+    public ProblemException(ProblemType code, String detail) {
         this(code, detail, List.of());
     }
 
-    public ProblemException(ProblemCode code, String detail, List<FieldError> errors) {
+    public ProblemException(ProblemType code, String detail, List<FieldError> errors) {
         this(code, detail, errors, Optional.empty());
     }
 
     private ProblemException(
-            ProblemCode code, String detail, List<FieldError> errors, Optional<Rejection.Code> rejection) {
+            ProblemType code, String detail, List<FieldError> errors, Optional<Rejection.Code> rejection) {
         super(detail);
         this.code = code;
         this.errors = List.copyOf(errors);
@@ -40,11 +40,11 @@ public class ProblemException extends RuntimeException {
     }
 
     /** Creates a problem for one field. The message is also used as the detail. */
-    public static ProblemException ofField(ProblemCode code, String field, String message) {
+    public static ProblemException ofField(ProblemType code, String field, String message) {
         return new ProblemException(code, field + ": " + message, List.of(new FieldError(field, message)));
     }
 
-    public ProblemCode code() {
+    public ProblemType code() {
         return code;
     }
 

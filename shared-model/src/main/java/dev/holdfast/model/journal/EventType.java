@@ -1,7 +1,11 @@
 package dev.holdfast.model.journal;
 
-/** The type of a journal event. Constants are only ever added, because stored journals refer to them by name. */
-public enum EventType {
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The built-in event types. Constants are only ever added, because stored journals refer to them by name. */
+public enum EventType implements JournalEventType {
     REGION_DECLARED,
     REGION_DELETED,
     CLUSTER_DECLARED,
@@ -146,6 +150,14 @@ public enum EventType {
     EVACUATION_ENDED,
     /** Kubernetes discovery added, changed or removed nodes. */
     NODES_DISCOVERED,
-    /** An event type that was written by a newer version. Never recorded; the original type is in the evidence. */
-    UNKNOWN
+    /** Stands for any type that a feature or a newer version declares. Never recorded. */
+    UNKNOWN;
+
+    private static final Map<String, EventType> BY_NAME =
+            Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(EventType::name, type -> type));
+
+    /** Returns the built-in type with this name, or {@link #UNKNOWN}. */
+    public static EventType of(String name) {
+        return BY_NAME.getOrDefault(name, UNKNOWN);
+    }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
  * A filter for journal events. Empty fields match all events. {@code from} is inclusive and {@code to} is exclusive.
  */
 public record JournalFilter(
-        Set<EventType> types,
+        Set<? extends JournalEventType> types,
         Optional<RegionId> region,
         Optional<ClusterId> cluster,
         Optional<NodeId> node,
@@ -34,7 +34,7 @@ public record JournalFilter(
 
     public boolean matches(JournalEvent event) {
         JournalEntry entry = event.entry();
-        return (types.isEmpty() || types.contains(entry.type()))
+        return (types.isEmpty() || types.stream().anyMatch(entry::hasType))
                 && (region.isEmpty() || region.equals(entry.region()))
                 && (cluster.isEmpty() || cluster.equals(entry.cluster()))
                 && (node.isEmpty() || node.equals(entry.node()))

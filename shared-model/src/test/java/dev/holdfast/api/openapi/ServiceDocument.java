@@ -3,7 +3,11 @@ package dev.holdfast.api.openapi;
 import static dev.holdfast.api.openapi.OpenApiDocument.YAML;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.journal.EventType;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Adds the descriptions and examples in {@code docs/openapi} to the generated document of one service. Single use. */
@@ -25,6 +30,12 @@ final class ServiceDocument {
 
     private static final Set<String> SHARED_PARAMETERS =
             Set.of("If-Match", "If-None-Match", "Idempotency-Key", "dryRun");
+
+    private static final List<String> EVENT_TYPES = EnumSet.complementOf(EnumSet.of(EventType.UNKNOWN)).stream()
+            .map(EventType::name)
+            .toList();
+    private static final List<String> PROBLEM_CODES =
+            Arrays.stream(ProblemCode.values()).map(ProblemCode::code).toList();
 
     private final ObjectNode document;
     private final List<String> tags;
@@ -48,6 +59,8 @@ final class ServiceDocument {
     /** Returns the completed document, or fails with a list of everything that is missing. */
     JsonNode describe() {
         document.at("/components/schemas").forEachEntry(this::describeSchema);
+        listBuiltInValues(document.at("/components/schemas/JournalEventView/properties/type"), EVENT_TYPES);
+        listBuiltInValues(document.at("/components/schemas/Problem/properties/code"), PROBLEM_CODES);
         document.path("paths")
                 .forEachEntry(
                         (path, item) -> item.forEach(operation -> describeOperation(path, (ObjectNode) operation)));
@@ -60,6 +73,15 @@ final class ServiceDocument {
         return QUALIFIED_NAME
                 .matcher(text)
                 .replaceAll(name -> name.group().replaceAll("[dD]ev\\.([a-z]+\\.)+|[.$]", ""));
+    }
+
+    /** Turns a string schema, if present, into an open enum: features and newer versions add values. */
+    private static void listBuiltInValues(JsonNode schema, List<String> values) {
+        if (schema instanceof ObjectNode object) {
+            ArrayNode alternatives = object.putArray("anyOf");
+            values.forEach(alternatives.addObject().put("title", "Built-in").putArray("enum")::add);
+            alternatives.addObject().put("title", "Other").put("type", "string");
+        }
     }
 
     private void describeSchema(String name, JsonNode schema) {
@@ -100,6 +122,9 @@ final class ServiceDocument {
         List<String> segments = List.of(path.split("/", -1));
         String key = location.equals("path") ? segments.get(segments.indexOf("{" + name + "}") - 1) : name;
 
+        if (path.startsWith("/api/v1/journal") && name.equals("type")) {
+            listBuiltInValues(parameter.at("/schema/items"), EVENT_TYPES);
+        }
         // Swagger UI would send the example of the parameter's type as a filter or cursor.
         parameter.findParents("example").forEach(parent -> ((ObjectNode) parent).remove("example"));
         parameters.path(location).path(key).forEachEntry(parameter::putIfAbsent);

@@ -2,7 +2,7 @@ package dev.holdfast.gateway.control.problem;
 
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.Problem;
-import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemType;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.handler.TracingObservationHandler.TracingContext;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class ProblemWriter {
      * Completes the exchange with a problem response. Existing response headers are preserved, except for content
      * headers.
      */
-    public Mono<Void> write(ServerWebExchange exchange, ProblemCode code, String detail, List<FieldError> errors) {
+    public Mono<Void> write(ServerWebExchange exchange, ProblemType code, String detail, List<FieldError> errors) {
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(code.status()));
         response.getHeaders().clearContentHeaders();

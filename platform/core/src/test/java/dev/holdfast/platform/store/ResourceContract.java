@@ -5,15 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.JournalEventType;
+import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** The store contract for resource types that services declare. */
 abstract class ResourceContract extends RoutingControlContract {
+
+    enum ItemEvent implements JournalEventType {
+        ITEM_CREATED
+    }
 
     record Item(String group, long number, String text, Revision version) {
 
@@ -133,6 +142,28 @@ abstract class ResourceContract extends RoutingControlContract {
         assertThat(list(view -> view.resources(CHILD))).isEmpty();
         assertThat(list(view -> view.resources(REGION_ITEM))).containsExactly(north);
         assertThat(list(view -> view.resources(ITEM))).containsExactly(unowned);
+    }
+
+    @Test
+    void journalStoresAndFiltersDeclaredEventTypes() {
+        Revision recorded =
+                store.change(change -> change.record(JournalEntry.of(ItemEvent.ITEM_CREATED, "tester", "created")));
+        record(EventType.CLUSTER_DECLARED);
+        JournalFilter filter = new JournalFilter(
+                Set.of(ItemEvent.ITEM_CREATED),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(list(view -> view.journal(filter, Optional.empty(), 10)))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.revision()).isEqualTo(recorded);
+                    assertThat(event.entry().typeName()).isEqualTo("ITEM_CREATED");
+                });
     }
 
     private Item put(ResourceType<Item> type, Item item) {

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
 import jakarta.persistence.criteria.Predicate;
@@ -19,7 +19,7 @@ final class JournalQuery {
             List<Predicate> predicates = new ArrayList<>();
             if (!filter.types().isEmpty()) {
                 predicates.add(row.get("type")
-                        .in(filter.types().stream().map(EventType::name).toList()));
+                        .in(filter.types().stream().map(JournalEventType::name).toList()));
             }
             filter.region().ifPresent(region -> predicates.add(criteria.equal(row.get("region"), region.value())));
             filter.cluster().ifPresent(cluster -> predicates.add(criteria.equal(row.get("cluster"), cluster.value())));

@@ -1,6 +1,5 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
@@ -12,9 +11,6 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +24,6 @@ class JournalRow {
 
     Instant at;
 
-    /** Stored as text, because a newer version may record unknown types during an upgrade. */
     String type;
 
     String actor;
@@ -61,7 +56,7 @@ class JournalRow {
         JournalEntry entry = event.entry();
         this.revision = event.revision().value();
         this.at = event.at();
-        this.type = entry.type().name();
+        this.type = entry.typeName();
         this.actor = entry.actor();
         this.region = entry.region().map(RegionId::value).orElse(null);
         this.cluster = entry.cluster().map(ClusterId::value).orElse(null);
@@ -72,23 +67,14 @@ class JournalRow {
     }
 
     JournalEvent toEvent() {
-        Optional<EventType> known = Arrays.stream(EventType.values())
-                .filter(candidate -> candidate.name().equals(type))
-                .findFirst();
         JournalEntry entry = new JournalEntry(
-                known.orElse(EventType.UNKNOWN),
+                type,
                 actor,
                 Optional.ofNullable(region).map(RegionId::new),
                 Optional.ofNullable(cluster).map(ClusterId::new),
                 Optional.ofNullable(node).map(NodeId::new),
                 message,
-                known.isPresent() ? ColumnCodec.readValues(evidence) : withType(ColumnCodec.readValues(evidence)));
+                ColumnCodec.readValues(evidence));
         return new JournalEvent(new Revision(revision), at, Optional.ofNullable(traceId), entry);
-    }
-
-    private Map<String, Object> withType(Map<String, Object> values) {
-        Map<String, Object> all = new HashMap<>(values);
-        all.put("type", type);
-        return all;
     }
 }

@@ -116,7 +116,7 @@ class PostgresStoreSpecificsIT {
     }
 
     @Test
-    void readsUnrecognizedEventTypeAsUnknown() throws Exception {
+    void preservesUnrecognizedEventType() throws Exception {
         PostgresForTests.Database database = PostgresForTests.freshDatabase();
         try (PostgresStoreFixture opened = PostgresStoreFixture.open(database);
                 Connection connection = database.connect();
@@ -134,7 +134,8 @@ class PostgresStoreSpecificsIT {
             assertThat(events)
                     .extracting(event -> event.entry().type())
                     .containsExactly(EventType.UNKNOWN, EventType.OBSERVER_LOST);
-            assertThat(events.getFirst().entry().evidence()).isEqualTo(Map.of("type", "MOON_ROSE", "number", 1));
+            assertThat(events.getFirst().entry().typeName()).isEqualTo("MOON_ROSE");
+            assertThat(events.getFirst().entry().evidence()).isEqualTo(Map.of("number", 1));
         }
     }
 

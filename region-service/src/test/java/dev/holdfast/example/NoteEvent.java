@@ -1,0 +1,8 @@
+package dev.holdfast.example;
+
+import dev.holdfast.model.journal.JournalEventType;
+
+enum NoteEvent implements JournalEventType {
+    NOTE_DECLARED,
+    NOTE_EXPIRED
+}
