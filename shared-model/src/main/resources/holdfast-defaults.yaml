@@ -1,11 +1,14 @@
 # Defaults that the application.yaml of every service imports. See docs/reference/configuration.md.
 spring:
   datasource:
+    # PostgreSQL 14 or later.
     url: ${HOLDFAST_STORE_URL:jdbc:postgresql://127.0.0.1:5432/holdfast}
+    # The control services need permission to create tables.
     username: ${HOLDFAST_STORE_USERNAME:holdfast}
     password: ${HOLDFAST_STORE_PASSWORD:}
     hikari:
       pool-name: store
+      # Per process. The change feed uses one more connection.
       maximum-pool-size: 10
       minimum-idle: 1
       # Lets a service start while the store is down: the pool connects on first use, and migrations are deferred
@@ -20,11 +23,13 @@ spring:
       # Connection defaults, which URL parameters override. If the URL lists several hosts
       # (jdbc:postgresql://a:5432,b:5432/holdfast), the driver connects to the current primary, also after a failover.
       data-source-properties:
+        # Seconds, for each host.
         connectTimeout: "3"
+        # Seconds. Limits how long a frozen store goes unnoticed.
         socketTimeout: "10"
         tcpKeepAlive: "true"
         targetServerType: primary
-        # How long the driver caches the role of a host.
+        # Seconds for which the driver caches the role of a host.
         hostRecheckSeconds: "1"
         ApplicationName: ${spring.application.name}
   jpa:
@@ -40,6 +45,7 @@ spring:
     virtual:
       enabled: true
   lifecycle:
+    # How long in-flight requests may take during shutdown.
     timeout-per-shutdown-phase: 10s
   main:
     banner-mode: "off"
@@ -82,6 +88,7 @@ management:
 logging:
   structured:
     format:
+      # One JSON object per line, in the Elastic Common Schema. Empty for plain text.
       console: ecs
   level:
     # This logger only repeats the exception message as a warning.

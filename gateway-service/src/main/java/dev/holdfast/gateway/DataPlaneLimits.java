@@ -9,16 +9,16 @@ import org.springframework.util.unit.DataSize;
 /**
  * Size limits and idle timeouts of the data port.
  *
- * @param requestLine maximum length of a request line or status line; default 16 KiB
- * @param headers maximum size of the request or response headers; default 64 KiB
- * @param body maximum size of a request body, unless the cluster overrides it; default null (unlimited), because bodies
- *     are streamed
- * @param maxBufferedBody maximum body size of a GET, HEAD or DELETE request, which the HTTP client buffers before
- *     sending; default 1 MiB
- * @param clientIdleTimeout how long a connection may wait for the complete headers of its next request; default 75 s, which is
- *     longer than the idle timeout of load balancers in front of the gateway
- * @param bodyIdleTimeout how long a client may stall while sending a request body; default 30 s
- * @param streamIdleTimeout how long a response or WebSocket may transfer no data in either direction; default 5 min
+ * @param requestLine maximum length of a request line or status line, up to 16MB
+ * @param headers maximum size of the request or response headers, up to 16MB. A larger response becomes a 502
+ * @param body maximum size of a request body, unless the cluster sets {@code limits.bodySize}; larger requests get 413.
+ *     Unlimited if unset, because bodies are streamed
+ * @param maxBufferedBody maximum body size of a GET, HEAD or DELETE request, which is buffered in memory; up to 16MB
+ * @param clientIdleTimeout how long a connection may wait for the complete headers of its next request. Keep it longer
+ *     than the idle timeout of load balancers in front of the gateway
+ * @param bodyIdleTimeout how long a client may stall while sending a request body before it gets 408
+ * @param streamIdleTimeout how long a response or WebSocket may transfer no data in either direction. Streams that are
+ *     quiet for longer must send keep-alive messages
  */
 public record DataPlaneLimits(
         @DefaultValue("16KB") DataSize requestLine,

@@ -12,7 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param dataPort port for client traffic; 0 selects a free port
  * @param controlPort port for the control API and the console; 0 selects a free port
- * @param snapshotFile file that stores the last known good cluster state
+ * @param snapshotFile file that stores the last known good routing state. Each gateway needs its own, on persistent
+ *     storage
  * @param trustedProxies addresses and CIDR ranges of proxies whose forwarding headers are trusted
  * @param upstream connection pool settings
  * @param limits limits of the data port
@@ -44,12 +45,13 @@ public record GatewaySettings(
     /**
      * Settings for connections to nodes.
      *
-     * @param connectTimeout time after which the request is retried on another node; default 1 s
-     * @param maxConnections maximum connections per node; each streaming response uses one; default 10000
-     * @param maxWaiting maximum requests per node that wait for a connection; default 1000
-     * @param maxWait how long a request waits for a connection when the pool is exhausted; default 1 s
+     * @param connectTimeout timeout for connecting, and again for the TLS handshake, after which another node is tried
+     * @param maxConnections maximum connections per node; each streaming response uses one. Requests that cannot be
+     *     retried have a second pool of this size, and WebSockets do not count
+     * @param maxWaiting maximum requests per node that wait for a connection
+     * @param maxWait how long a request waits for a connection when the pool is exhausted
      * @param maxIdle time after which an idle connection is closed. It must be shorter than the keep-alive timeout of
-     *     the nodes, or a request can be lost. Default 4 s, because common servers use 5 s or more
+     *     the nodes, commonly 5 s or more, or a request can be lost
      */
     public record Upstream(
             @DefaultValue("1s") Duration connectTimeout,

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Selects whether this gateway is regional or global.
  *
- * @param role default {@code REGIONAL}
+ * @param role a regional gateway forwards requests to nodes, and a global gateway to regional gateways
  * @param regionalGateways for a global gateway, the cluster whose nodes are the regional gateways; otherwise empty
  */
 @ConfigurationProperties("holdfast.gateway")

@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Selects how {@code holdfast.services} is interpreted.
  *
- * @param type the source of addresses; default {@code static}
+ * @param type whether {@code holdfast.services} lists replicas or names headless Kubernetes Services
  * @param namespace the namespace of the headless Services; required for {@code kubernetes}
  */
 @ConfigurationProperties("holdfast.discovery")

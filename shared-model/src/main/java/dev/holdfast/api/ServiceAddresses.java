@@ -8,10 +8,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The base URLs of the services, one for each replica.
  *
- * @param region default {@code http://127.0.0.1:9101}
- * @param health default {@code http://127.0.0.1:9201}
- * @param failover default {@code http://127.0.0.1:9301}
- * @param gateways the control ports of all gateways; default {@code http://127.0.0.1:9000}
+ * @param region the base URL of each replica of region-service
+ * @param health the base URL of each replica of health-service
+ * @param failover the base URL of each replica of failover-service
+ * @param gateways the control port URLs of all gateways. A drain does not wait for a gateway that is not listed
  */
 @ConfigurationProperties("holdfast.services")
 public record ServiceAddresses(

@@ -24,6 +24,7 @@ import org.xbill.DNS.TextParseException;
  * The DNS server to which cluster endpoints are published. If no server is set, nothing is published to DNS.
  *
  * @param server the host name or address of the zones' primary server
+ * @param port the port of the DNS server
  * @param keyName the name of the TSIG key that signs updates
  * @param algorithm the algorithm of the key
  * @param secret the Base64-encoded secret of the key

@@ -14,7 +14,8 @@ import org.springframework.validation.annotation.Validated;
  *
  * @param tickInterval the interval between reconciliations of a cluster, unless one is triggered earlier
  * @param leaseTimeToLive how long after a replica fails until another can take over its clusters
- * @param pollInterval the interval between polls of an agent
+ * @param pollInterval the interval between polls of an agent. Keep it well below the {@code timing.freshness} of
+ *     clusters
  * @param connectTimeout the timeout for connecting to an agent
  * @param responseTimeout the timeout for an agent's response; a command that takes longer continues and is polled
  */

@@ -30,7 +30,8 @@ public final class PublicationMetrics {
 
     void countUpdate(ClusterId cluster, String kind, Outcome outcome) {
         Counter.builder("holdfast.publication.updates")
-                .description("Attempts to publish the endpoints of a cluster")
+                .description("Attempts to publish endpoints. Providers: dns, kubernetes. Outcomes: published,"
+                        + " withdrawn, failed")
                 .tag("cluster", cluster.value())
                 .tag("provider", kind)
                 .tag("outcome", outcome.tag)
@@ -46,7 +47,7 @@ public final class PublicationMetrics {
      */
     Gauge registerLagGauge(ClusterId cluster, String kind, DoubleSupplier seconds) {
         return Gauge.builder("holdfast.publication.behind", seconds, DoubleSupplier::getAsDouble)
-                .description("How long the published endpoints have differed from the desired endpoints")
+                .description("How long the published endpoints have been out of date; alert above 10 s")
                 .baseUnit("seconds")
                 .tag("cluster", cluster.value())
                 .tag("provider", kind)

@@ -113,7 +113,7 @@ public final class FailoverMetrics {
     private void recordDataLoss(ClusterId cluster, FailoverReport.DataLoss dataLoss) {
         dataLoss.bytes()
                 .ifPresent(bytes -> Counter.builder("holdfast.failover.lost.wal")
-                        .description("Bytes of WAL known to have been lost in failovers")
+                        .description("WAL lost in failovers, counted when the former primary returns")
                         .baseUnit("bytes")
                         .tag("cluster", cluster.value())
                         .register(registry)
@@ -129,7 +129,8 @@ public final class FailoverMetrics {
     /** Counts the result of a consistency check. */
     public void recordConsistencyCheck(ClusterId cluster, ConsistencyCheckResult check) {
         Counter.builder("holdfast.failover.checks")
-                .description("Consistency checks after failovers and switchovers")
+                .description("Consistency checks after failovers. Outcomes: same, undecided, different, failed;"
+                        + " alert on the last two")
                 .tag("cluster", cluster.value())
                 .tag("check", check.name())
                 .tag("outcome", check.outcome().name().toLowerCase(Locale.ROOT))
@@ -140,7 +141,7 @@ public final class FailoverMetrics {
     /** Counts a completed hook call. */
     public void recordHookCall(ClusterId cluster, HookRun run, boolean succeeded) {
         Counter.builder("holdfast.failover.hooks")
-                .description("Completed failover and switchover hook calls")
+                .description("Completed failover and switchover hook calls. Outcomes: succeeded, failed")
                 .tag("cluster", cluster.value())
                 .tag("hook", run.hook())
                 .tag("when", run.when().name().toLowerCase(Locale.ROOT))
@@ -152,7 +153,8 @@ public final class FailoverMetrics {
     /** Counts a completed call to the service of a webhook cluster. Thread-safe. */
     public void recordWebhookCall(ClusterId cluster, String action, boolean succeeded) {
         Counter.builder("holdfast.failover.webhook.calls")
-                .description("Calls that fence, promote, verify or rejoin a node of a webhook cluster")
+                .description("Calls that fence, promote, verify or rejoin a node of a webhook cluster. Outcomes:"
+                        + " done, failed (includes calls still in progress)")
                 .tag("cluster", cluster.value())
                 .tag("action", action.toLowerCase(Locale.ROOT))
                 .tag("outcome", succeeded ? "done" : "failed")
@@ -164,7 +166,9 @@ public final class FailoverMetrics {
         String cluster = report.cluster().value();
         String kind = report.kind().toLowerCase(Locale.ROOT);
         Counter.builder("holdfast.failover.ended")
-                .description("Failovers and switchovers that have ended")
+                .description("Failovers and switchovers that have ended. Kinds: automatic_failover, manual_failover,"
+                        + " switchover. Outcomes: completed, consistency_check_failed, interrupted, cancelled,"
+                        + " aborted")
                 .tag("cluster", cluster)
                 .tag("kind", kind)
                 .tag("outcome", report.state().name().toLowerCase(Locale.ROOT))
@@ -172,7 +176,8 @@ public final class FailoverMetrics {
                 .increment();
         report.outage()
                 .ifPresent(outage -> Timer.builder("holdfast.failover.outage")
-                        .description("Duration of the write outage during a failover or switchover")
+                        .description("Time from when the primary was last known to accept writes, or from the"
+                                + " operator's request, to the first verified write on the new primary")
                         .tag("cluster", cluster)
                         .tag("kind", kind)
                         .register(registry)

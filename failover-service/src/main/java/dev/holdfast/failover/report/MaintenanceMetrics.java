@@ -5,12 +5,12 @@ import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.topology.ClusterId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.ToDoubleFunction;
 
 /** Exports the pending node maintenance of the clusters that this replica owns. Not thread-safe. */
 final class MaintenanceMetrics {
@@ -37,42 +37,34 @@ final class MaintenanceMetrics {
 
     private TrackedCluster register(ClusterPrimary requirePrimary) {
         AtomicReference<ClusterPrimary> latest = new AtomicReference<>(requirePrimary);
-        return new TrackedCluster(
-                latest,
-                List.of(
-                        gauge(
-                                latest,
-                                "holdfast.failover.nodes.pending.reinit",
-                                "Nodes that are excluded from the quorum until they are reinitialized",
-                                known -> known.record().pendingReinit().size()),
-                        gauge(
-                                latest,
-                                "holdfast.failover.nodes.restarting",
-                                "Nodes with a pending server restart",
-                                known -> known.record().maintenanceTasks().restarts().values().stream()
-                                        .filter(MaintenanceTasks.Restart::pending)
-                                        .count()),
-                        gauge(
-                                latest,
-                                "holdfast.failover.parameters.stopped",
-                                "1 if the parameter rollout has stopped because of an error, otherwise 0",
-                                known -> known
-                                        .record()
-                                        .maintenanceTasks()
-                                        .rollout()
-                                        .filter(rollout -> rollout.stage() == MaintenanceTasks.Rollout.Stage.STOPPED)
-                                        .stream()
-                                        .count())));
-    }
-
-    private Gauge gauge(
-            AtomicReference<ClusterPrimary> latest,
-            String name,
-            String description,
-            ToDoubleFunction<ClusterPrimary> value) {
-        return Gauge.builder(name, latest, reference -> value.applyAsDouble(reference.get()))
-                .description(description)
-                .tag("cluster", latest.get().cluster().value())
+        Tags tags = Tags.of("cluster", latest.get().cluster().value());
+        Gauge pendingReinit = Gauge.builder(
+                        "holdfast.failover.nodes.pending.reinit",
+                        () -> latest.get().record().pendingReinit().size())
+                .description("Nodes that are excluded from the quorum until they are reinitialized")
+                .tags(tags)
                 .register(registry);
+        Gauge restarting = Gauge.builder(
+                        "holdfast.failover.nodes.restarting",
+                        () -> latest.get().record().maintenanceTasks().restarts().values().stream()
+                                .filter(MaintenanceTasks.Restart::pending)
+                                .count())
+                .description("Nodes with a pending server restart")
+                .tags(tags)
+                .register(registry);
+        Gauge stopped = Gauge.builder(
+                        "holdfast.failover.parameters.stopped",
+                        () -> latest
+                                .get()
+                                .record()
+                                .maintenanceTasks()
+                                .rollout()
+                                .filter(rollout -> rollout.stage() == MaintenanceTasks.Rollout.Stage.STOPPED)
+                                .stream()
+                                .count())
+                .description("1 if the parameter rollout has stopped because of an error, otherwise 0")
+                .tags(tags)
+                .register(registry);
+        return new TrackedCluster(latest, List.of(pendingReinit, restarting, stopped));
     }
 }

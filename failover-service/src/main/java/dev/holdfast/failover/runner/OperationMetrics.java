@@ -72,7 +72,7 @@ public final class OperationMetrics {
 
     private void recordHookFailure(String outcome) {
         Counter.builder("holdfast.operations.restart.hook.failures")
-                .description("Restart hook calls that were rejected or had an unknown outcome")
+                .description("Failed restart hook calls. Outcomes: rejected (the operation fails), unknown (retried)")
                 .tag("outcome", outcome)
                 .register(registry)
                 .increment();

@@ -47,7 +47,8 @@ public final class SpareMetrics {
         return new ShortfallGauge(
                 nodes,
                 Gauge.builder("holdfast.spares.shortfall", nodes, AtomicInteger::get)
-                        .description("Missing nodes of an N+1 cluster for which no spare is available")
+                        .description("Missing nodes of an N+1 cluster for which no spare is available; the same on"
+                                + " all replicas")
                         .tag("cluster", cluster.value())
                         .register(registry));
     }

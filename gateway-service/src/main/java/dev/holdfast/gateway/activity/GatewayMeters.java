@@ -48,7 +48,8 @@ public final class GatewayMeters {
 
     private Timer register(RequestKey key) {
         return Timer.builder("holdfast.gateway.requests")
-                .description("Duration of client requests, until the end of the response body")
+                .description("Duration of client requests, until the end of the response body or WebSocket."
+                        + " Outcomes: 1xx to 5xx, other, cancelled, broken, no-response, rejected, cached, stale")
                 .tag("cluster", key.cluster().value())
                 .tag("node", key.node())
                 .tag("outcome", key.outcome())
@@ -79,7 +80,10 @@ public final class GatewayMeters {
 
     public void recordAttemptFailure(ClusterId cluster, NodeId node, String failure) {
         Counter.builder("holdfast.gateway.failures")
-                .description("Failed attempts, by failure type")
+                .description("Failed attempts. Failures: refused, unreachable, pool-exhausted, not-sent and stale (a"
+                        + " pooled connection was closed), reset, timeout, oversized (headers), status (502 to"
+                        + " 504), error (other 5xx), overload, hedged (a hedged attempt responded first), slow"
+                        + " (exceeded slowAfter)")
                 .tag("cluster", cluster.value())
                 .tag("node", node.value())
                 .tag("failure", failure)
@@ -118,7 +122,8 @@ public final class GatewayMeters {
                 .computeIfAbsent(
                         new RejectionKey(cluster, reason),
                         rejection -> Counter.builder("holdfast.gateway.rejections")
-                                .description("Requests rejected because a limit was exceeded, by reason")
+                                .description("Requests rejected by a limit. Reasons: rate, node-limit,"
+                                        + " cluster-limit, overload")
                                 .tag("cluster", cluster.value())
                                 .tag("reason", reason)
                                 .register(registry))

@@ -7,9 +7,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * Memory limits of the gateway's response cache.
  *
- * @param size of all cached responses across all clusters; default 64 MiB. In-flight responses may use the same amount
- *     again
- * @param maxEntrySize size of the largest response that is cached; default 1 MiB
+ * @param size total size of the cached responses of all clusters. In-flight responses may use the same amount again
+ * @param maxEntrySize size of the largest response that is cached, up to 1023MB
  */
 @ConfigurationProperties("holdfast.gateway.cache")
 public record CacheLimits(

@@ -116,7 +116,7 @@ public final class FaultInjection implements ForwardingStage, Consumer<ClusterSt
 
     private void count(ClusterId cluster, String fault) {
         Counter.builder("holdfast.gateway.faults")
-                .description("Requests delayed or aborted by fault injection")
+                .description("Requests affected by fault injection. Faults: delay, abort (not counted as requests)")
                 .tag("cluster", cluster.value())
                 .tag("fault", fault)
                 .register(meters)

@@ -6,7 +6,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Controls access to the {@code x-holdfast-*} diagnostic response headers.
  *
- * @param secret that a request must carry; empty to disable the headers
+ * @param secret requests with this value in {@code X-Holdfast-Explain} receive the response headers
+ *     {@code x-holdfast-node}, {@code x-holdfast-zone}, {@code x-holdfast-attempts} and {@code x-holdfast-reason}. At
+ *     least 16 characters; empty disables the headers
  */
 @ConfigurationProperties("holdfast.gateway.explain")
 public record ExplainSettings(@DefaultValue("") String secret) {

@@ -6,9 +6,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Controls the handling of slashes that nodes interpret differently. Routing always treats them as slashes.
  *
- * @param normalize whether nodes receive the normalized path; default true. Routes always match the normalized path
- * @param mergeSlashes whether consecutive slashes are forwarded as one; default false
- * @param encodedSlashes the handling of {@code %2F} and backslashes; default {@link EncodedSlashes#KEEP}
+ * @param normalize whether nodes receive the normalized path. Routes always match the normalized path
+ * @param mergeSlashes whether consecutive slashes are forwarded as one
+ * @param encodedSlashes whether {@code %2F}, {@code %5C} and backslashes are forwarded, decoded to slashes, or rejected
+ *     with 400
  */
 @ConfigurationProperties("holdfast.gateway.paths")
 public record PathSettings(

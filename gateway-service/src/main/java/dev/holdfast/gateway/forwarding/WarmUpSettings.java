@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Settings of the JVM warm-up.
  *
- * @param warmUpDuration maximum time spent on simulated node failures before the data port opens; default 10 s, and 0 s
+ * @param warmUpDuration maximum time spent warming up the JVM on simulated node failures before the data port opens; 0s
  *     disables the warm-up
  */
 @ConfigurationProperties("holdfast.gateway")

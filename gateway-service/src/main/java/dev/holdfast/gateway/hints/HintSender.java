@@ -56,7 +56,7 @@ public final class HintSender implements AutoCloseable {
 
     private static Counter counter(MeterRegistry meters, String outcome) {
         return Counter.builder("holdfast.gateway.hints")
-                .description("Hints sent to observers about failed requests to a node")
+                .description("Hints sent to observers about failed requests to a node. Outcomes: sent, failed")
                 .tag("outcome", outcome)
                 .register(meters);
     }

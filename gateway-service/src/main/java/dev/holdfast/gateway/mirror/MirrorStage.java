@@ -154,7 +154,7 @@ public final class MirrorStage implements ForwardingStage {
 
         private void count(String outcome) {
             Counter.builder("holdfast.gateway.mirrored")
-                    .description("Requests mirrored to another cluster, by outcome")
+                    .description("Requests mirrored to another cluster. Outcomes: responded, failed, dropped")
                     .tag("cluster", match.cluster().id().value())
                     .tag("outcome", outcome)
                     .register(meters)

@@ -7,7 +7,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Shutdown settings of the gateway.
  *
- * @param shutdownDelay how long the gateway drains connections before it closes its ports; default 0 s
+ * @param shutdownDelay how long the gateway keeps serving after SIGTERM, while it fails its readiness probe and asks
+ *     HTTP clients to reconnect. Set it longer than a load balancer needs to remove an unready gateway
  */
 @ConfigurationProperties("holdfast.gateway")
 public record ShutdownSettings(@DefaultValue("0s") Duration shutdownDelay) {

@@ -52,7 +52,8 @@ final class ListenerMeters {
             refused.put(
                     cause,
                     Counter.builder("holdfast.gateway.tcp.refused")
-                            .description("Client connections closed before a node connection was established")
+                            .description("Client connections closed before reaching a node. Causes: limit,"
+                                    + " hold-timeout, client-closed, no-proxy-header, listener-closed")
                             .tags(tags.and("cause", cause.tag()))
                             .register(registry));
         }
@@ -60,7 +61,9 @@ final class ListenerMeters {
             closed.put(
                     cause,
                     Counter.builder("holdfast.gateway.tcp.closed")
-                            .description("Client connections closed after a node connection was established")
+                            .description("Client connections closed after reaching a node. Causes: ended, broken,"
+                                    + " epoch (new primary), ineligible (standby may no longer serve), idle,"
+                                    + " listener-closed")
                             .tags(tags.and("cause", cause.tag()))
                             .register(registry));
         }

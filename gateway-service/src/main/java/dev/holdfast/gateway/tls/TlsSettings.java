@@ -9,10 +9,9 @@ import org.springframework.boot.web.server.Ssl;
 /**
  * TLS settings of the data port. Certificates are Spring SSL bundles, referenced as in {@code server.ssl}.
  *
- * @param bundle the default certificate, used if no server name matches; empty disables TLS
+ * @param bundle the SSL bundle of the default certificate, used if no server name matches; empty disables TLS
  * @param serverNameBundles certificates for specific host names (SNI)
- * @param redirectPort the port that redirects plain HTTP to HTTPS; 0 selects a free port, and null disables the
- *     redirect
+ * @param redirectPort the port that redirects plain HTTP to HTTPS with 308; 0 selects a free port. Disabled if unset
  */
 @ConfigurationProperties("holdfast.gateway.tls")
 public record TlsSettings(

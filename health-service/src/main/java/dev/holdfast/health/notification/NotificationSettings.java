@@ -54,11 +54,11 @@ public record NotificationSettings(
     /**
      * A webhook receiver.
      *
-     * @param url the {@code http} or {@code https} URL that events are posted to. A {@code user:password@} part is sent
-     *     as basic authentication
-     * @param secret the key that signs requests; without it, they are unsigned
-     * @param events the event types to send. The default is node health changes, lost or isolated observers, and region
-     *     failures
+     * @param url the {@code http} or {@code https} URL that events are posted to; at most 20 distinct URLs. A
+     *     {@code user:password@} part is sent as basic authentication. Redirects are not followed
+     * @param secret the key, of at least 8 characters, for the HMAC-SHA256 of the body in {@code X-Holdfast-Signature:
+     *     sha256=...}; without it, requests are unsigned
+     * @param events the event types to send
      * @param regions the regions whose events are sent, including those of their nodes; all by default. Events without
      *     a region are always sent
      */

@@ -222,7 +222,7 @@ final class WebhookDelivery {
 
     private Counter counter(MeterRegistry meters, String result) {
         return Counter.builder("holdfast.notifications")
-                .description("Webhook deliveries, by result")
+                .description("Deliveries by webhook host. Results: delivered, failed (retried later), aborted")
                 .tag("webhook", webhook.host())
                 .tag("result", result)
                 .register(meters);

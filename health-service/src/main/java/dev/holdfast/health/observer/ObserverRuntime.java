@@ -187,7 +187,8 @@ final class ObserverRuntime implements OpinionListener, Disposable {
     private void registerGauges(MeterRegistry meters) {
         for (Opinion opinion : Opinion.values()) {
             Gauge.builder("holdfast.health.opinions", tracker, source -> source.count(opinion))
-                    .description("Nodes by this observer's opinion")
+                    .description(
+                            "Nodes that this observer considers up or down; compare observers instead of" + " summing")
                     .tag("opinion", opinion.name().toLowerCase(Locale.ROOT))
                     .register(meters);
         }
@@ -195,7 +196,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
                         "holdfast.health.isolated",
                         tracker,
                         source -> source.isolation().isolated() ? 1 : 0)
-                .description("Whether this observer considers itself isolated")
+                .description("1 while this observer considers itself isolated and does not vote, otherwise 0")
                 .register(meters);
         Gauge.builder("holdfast.health.publish.backlog", publisher, OpinionPublisher::backlog)
                 .description("Nodes whose opinion is waiting to be published")

@@ -13,9 +13,11 @@ import org.springframework.validation.annotation.Validated;
 /**
  * The identity of this replica among the observers.
  *
- * @param id unique among replicas and stable across restarts
- * @param location a human-readable place that it checks from, such as a region and zone
- * @param declared the intended number of observers; odd, so that a vote cannot be tied
+ * @param id a DNS label that is unique among replicas and stable across restarts
+ * @param location where it checks from, such as {@code eu/zone-a}. A node's observers are chosen from different
+ *     locations
+ * @param declared the intended number of observers; odd, so that a vote cannot be tied. Verdicts need a majority of
+ *     this number, or of the live observers if there are more. If replicas disagree, the largest value applies
  */
 @Validated
 @ConfigurationProperties("holdfast.health.observer")

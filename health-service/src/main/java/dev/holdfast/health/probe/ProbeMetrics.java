@@ -26,12 +26,13 @@ public final class ProbeMetrics {
             durations.put(
                     outcome,
                     Timer.builder("holdfast.health.probe.duration")
-                            .description("Duration of health checks, by outcome")
+                            .description("Duration of health checks. Outcomes: success, degraded, refused,"
+                                    + " unexpected_response, overdue, timeout, unreachable")
                             .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }
         schedulingDelay = Timer.builder("holdfast.health.probe.scheduling.delay")
-                .description("Delay between the scheduled and actual start of a check")
+                .description("Delay between the scheduled and actual start of a check; up to 0.1 s is on time")
                 .serviceLevelObjectives(ON_TIME)
                 .register(registry);
         discarded = Counter.builder("holdfast.health.probe.discarded")

@@ -31,16 +31,24 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Settings of the agent of a PostgreSQL node: its identity, how it runs PostgreSQL, and its timeouts.
  *
- * @param stateDirectory holds the agent record; must be on persistent storage and outside the data directory
- * @param stopWithAgent whether PostgreSQL is stopped when the agent shuts down; otherwise it keeps running
- * @param commandWait how long a command request blocks before the agent responds that it is in progress
- * @param interval between checks of the server
- * @param retryInterval between attempts to start a standby or to archive leftover WAL
- * @param freezeTolerance longest pause of the agent after which a primary need not verify its role
- * @param confirmationTimeout how long after a pause an unverified primary keeps serving before clients are blocked
- * @param isolationTimeout how long a primary may run without contact with the control plane or its synchronous standbys
+ * @param cluster the ID of the node's cluster
+ * @param node the ID of the node, which is also its {@code application_name}
+ * @param stateDirectory the directory for a PostgreSQL agent's state and the server's output; must be on persistent
+ *     storage and outside the data directory
+ * @param stopWithAgent whether PostgreSQL is stopped when the agent shuts down; otherwise it keeps running. In async
+ *     durability, the watchdog still stops a primary whose lease expires
+ * @param commandWait how long a command request blocks before the agent responds that it is in progress. Keep it below
+ *     {@code holdfast.failover.response-timeout}
+ * @param interval the interval between checks of the server. A server exit is detected immediately
+ * @param retryInterval the delay between attempts to start a standby or to archive leftover WAL
+ * @param freezeTolerance the longest process pause or clock jump after which a primary need not verify its role
+ * @param confirmationTimeout how long after a pause an unverified primary keeps serving before clients are disconnected
+ *     and blocked; at most {@code isolation-timeout}
+ * @param isolationTimeout how long a primary may run without contact with the control plane or enough synchronous
+ *     standbys. Does not apply if commits wait for no standby
  * @param writeTimeout how long storage may complete no write before the node is reported as unable to commit
- * @param replacedDataRetention how long data directories are retained after a rewind or clone has replaced them
+ * @param replacedDataRetention how long data is retained after a rewind or clone has replaced it; always at least until
+ *     the node streams again
  * @param replacedDataCopies maximum number of retained data directories
  */
 @ConfigurationProperties("holdfast.agent")
@@ -104,26 +112,36 @@ public record AgentSettings(
     /**
      * Settings of the PostgreSQL server.
      *
-     * @param configurationDirectory contains {@code postgresql.conf}; empty for the data directory
-     * @param binDir contains {@code postgres}; empty for the newest version in the standard locations
+     * @param dataDirectory the data directory, which is created or adopted. It may be a symbolic link but not a mount
+     *     point, because a clone replaces it by renaming
+     * @param configurationDirectory the directory of {@code postgresql.conf} and {@code pg_hba.conf}, which must exist
+     *     even before a clone; empty for the data directory
+     * @param binDir the directory of {@code postgres} and {@code initdb}; empty for the newest installed version.
+     *     Without {@code pg_basebackup} and {@code pg_rewind}, standbys are cloned over SQL and never rewound
      * @param runAs the user that runs PostgreSQL if the agent is root; empty for the owner of the data directory or its
-     *     parent
+     *     parent. Root-owned data runs in a user namespace
+     * @param port the port of the server
+     * @param listenAddresses the value of {@code listen_addresses}; must include 127.0.0.1
      * @param replicationNetworks networks of the other agents and standbys, in {@code pg_hba.conf} syntax
-     * @param hba {@code pg_hba.conf} records for clients, one line each; they precede those that the file already has
-     * @param username a superuser, the same on all nodes
-     * @param sslMode libpq SSL mode of connections to other nodes; {@code require} and stricter also write
-     *     {@code hostssl} records
-     * @param sslRootCert path of the CA certificates for {@code verify-ca} and {@code verify-full}
+     * @param hba {@code pg_hba.conf} records for clients, which precede those that the file already has. A change takes
+     *     effect when the agent next starts PostgreSQL or changes its role
+     * @param username a superuser, the same on all nodes; must already exist in an adopted cluster
+     * @param password the password of the superuser
+     * @param sslMode the {@code sslmode} of connections to other nodes: {@code disable}, {@code prefer},
+     *     {@code require}, {@code verify-ca} or {@code verify-full}. The last three also write {@code hostssl} records
+     * @param sslRootCert path of the CA certificates for {@code verify-ca} and {@code verify-full}, readable by the
+     *     agent and by PostgreSQL
      * @param parameters additional PostgreSQL parameters that the agent writes to the configuration
      * @param archiveCommand {@code archive_command} of the current primary; empty leaves archiving to the user
-     * @param restoreCommand {@code restore_command} for a standby that needs WAL that the primary has removed
-     * @param callTimeout for one SQL query
-     * @param startTimeout until a started server accepts queries, including recovery
-     * @param stopTimeout after which a fast shutdown becomes an immediate one; keep it below the cluster's
+     * @param restoreCommand {@code restore_command} for standbys and rewinds, and for finding archive gaps after a
+     *     failover
+     * @param callTimeout timeout for one SQL query, or for a setting to take effect
+     * @param startTimeout timeout for a started server to accept queries, including recovery
+     * @param stopTimeout time after which a fast shutdown becomes an immediate one; keep it below the cluster's
      *     {@code timing.fence}, or a switchover may be aborted while its primary stops
-     * @param streamTimeout until a standby streams, and until the standbys of a restarted primary have caught up
-     * @param copyTimeout for a clone or rewind
-     * @param promoteTimeout until a promoted standby accepts writes
+     * @param streamTimeout timeout for a standby to start streaming, or for a restarted primary's standbys to catch up
+     * @param copyTimeout timeout for a clone or rewind
+     * @param promoteTimeout timeout for a promoted standby to accept writes
      */
     public record Postgres(
             @NotNull Path dataDirectory,

@@ -15,11 +15,14 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Settings of the agent of an application host.
  *
- * @param stateDirectory holds instance specs, artifacts and instance directories; must be on persistent storage
- * @param runAs the user that runs instances if the agent is root; empty for a user namespace
- * @param stopWithAgent whether instances stop with the agent; the next agent process restarts them
- * @param maximumArtifactSize per artifact
- * @param downloadTimeout per artifact
+ * @param host the ID of the host. Setting it selects the host agent, which rejects the PostgreSQL settings
+ * @param stateDirectory the directory for a host agent's instance specs, artifacts and instances; must be on persistent
+ *     storage and accessible to the user that runs instances
+ * @param runAs the user and group that run instances if a host agent is root. If empty, instances run in a user
+ *     namespace, unprivileged but as the owner of root's files
+ * @param stopWithAgent whether instances stop with a host agent; the next agent process restarts them
+ * @param maximumArtifactSize the largest artifact that a host agent downloads
+ * @param downloadTimeout timeout for a host agent to download one artifact
  */
 @ConfigurationProperties("holdfast.agent")
 @Validated

@@ -12,9 +12,10 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Settings of the switchover that a primary requests before it stops with its agent.
  *
- * @param url base URL of failover-service; empty disables the switchover
+ * @param url base URL of failover-service. With {@code stop-with-agent}, a primary that has a connected standby
+ *     requests a switchover there before it stops; empty disables the switchover
  * @param token bearer token with the scope {@code agent}; required with {@code url}
- * @param timeout longest delay of the shutdown
+ * @param timeout how long the shutdown waits for the switchover before it stops PostgreSQL anyway
  */
 @ConfigurationProperties(ShutdownSwitchoverSettings.PREFIX)
 @Validated

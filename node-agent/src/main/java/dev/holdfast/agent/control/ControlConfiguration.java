@@ -51,7 +51,8 @@ class ControlConfiguration {
                             "holdfast.agent.lease",
                             lease,
                             each -> each.remaining().toMillis() / MILLIS_PER_SECOND)
-                    .description("Remaining time of the primary lease; 0 without a lease")
+                    .description("Remaining time of the primary lease; 0 without a lease. Less than half of"
+                            + " timing.lease means that renewals are failing")
                     .baseUnit("seconds")
                     .register(registry);
             for (PostgresState state : PostgresState.values()) {

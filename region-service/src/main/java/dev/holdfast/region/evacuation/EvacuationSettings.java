@@ -13,7 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param interval how often regions and evacuations are reconciled
  * @param automatic whether a failed region is taken out of service automatically
  * @param downPercent percentage of down nodes (at least two nodes) at which a region counts as failed
- * @param errorPercent error rate at which a region counts as failed, provided that other regions do better
+ * @param errorPercent error rate over 10 s at which a region counts as failed, provided that the rate of the other
+ *     regions is less than half of it
  * @param failedAfter how long the failure must persist
  * @param stabilizationWindow how long a region must be healthy before automatic failback starts
  * @param hold how long each failback stage must be healthy before the next one starts

@@ -24,7 +24,8 @@ final class RegionLinkMetrics {
     RegionLinkMetrics(MeterRegistry meters, RegionTrafficPoller traffic) {
         this.traffic = traffic;
         this.latency = MultiGauge.builder("holdfast.region.latency")
-                .description("Connection latency from the gateways of one region to the nodes of another")
+                .description("Connection latency from the gateways of one region to the nodes of another; the same"
+                        + " on all replicas")
                 .baseUnit("seconds")
                 .register(meters);
         this.loss = MultiGauge.builder("holdfast.region.loss")

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param journal retention of journal events
  * @param observations retention of the opinion history of observers
  * @param idempotencyKeys retention of idempotency keys
- * @param operations retention of finished operations
+ * @param operations retention of finished operations and expired leases
  */
 @ConfigurationProperties("holdfast.region.retention")
 public record RetentionSettings(

@@ -1,0 +1,5 @@
+/** Generates the configuration and metrics references from the sources of all modules. */
+@NullMarked
+package dev.holdfast.testing.reference;
+
+import org.jspecify.annotations.NullMarked;
