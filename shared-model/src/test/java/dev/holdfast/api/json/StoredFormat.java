@@ -61,9 +61,7 @@ public final class StoredFormat {
                 Files.writeString(file, actual);
             }
             assertThat(file)
-                    .as(
-                            "stored format; follow \"Change a stored format\" in CONTRIBUTING.md, then run with -D%s=true",
-                            WRITE_PROPERTY)
+                    .as("see \"Change a stored format\" in CONTRIBUTING.md, then run with -D%s=true", WRITE_PROPERTY)
                     .hasContent(actual);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);

@@ -59,9 +59,7 @@ final class StoreMigration implements FlywayMigrationStrategy, AutoCloseable {
             if (!(StoreExceptionTranslator.translate(e) instanceof StoreUnavailableException)) {
                 throw e;
             }
-            log.warn(
-                    "the cluster-state store is unreachable; starting without it and migrating when it becomes available",
-                    e);
+            log.warn("the cluster-state store is unreachable; starting without it and migrating later", e);
             pendingReason = "the schema of the cluster-state store is not up to date yet";
             threads.newThread(() -> retryUntilMigrated(flyway)).start();
         }
