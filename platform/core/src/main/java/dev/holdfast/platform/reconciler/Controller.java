@@ -40,7 +40,6 @@ import org.springframework.context.SmartLifecycle;
 public final class Controller<K> implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(Controller.class);
 
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /** A key that has run for this long is stuck, and no longer claims its lease. */
@@ -60,12 +59,16 @@ public final class Controller<K> implements SmartLifecycle {
     private final CoalescingTask keyTask = new CoalescingTask(() -> housekeeping, this::updateKeys);
     private final CoalescingTask leaseTask = new CoalescingTask(() -> housekeeping, this::updateLeases);
 
+    /** Accessed only by the lease task. */
+    private long rebalanceAt;
+
     Controller(ReconcilerRuntime runtime, ControllerOptions options, Reconciler<K> reconciler) {
         this.runtime = runtime;
         this.options = options;
         this.reconciler = reconciler;
+        this.rebalanceAt = nanoTime();
         this.leases = new HeldLeases(runtime, options);
-        this.backoff = IntervalFunction.ofExponentialBackoff(options.retryInterval(), 2, MAX_BACKOFF);
+        this.backoff = IntervalFunction.ofExponentialBackoff(options.retryInterval(), 2, options.maxBackoff());
         Gauge.builder(
                         "holdfast.controller.keys",
                         () -> slots.values().stream().filter(Slot::isOwned).count())
@@ -222,7 +225,7 @@ public final class Controller<K> implements SmartLifecycle {
             if (renewal && !desired.isEmpty()) {
                 storeAvailable.set(true);
             }
-            if (balance && renewal) {
+            if (balance && renewal && nanoTime() - rebalanceAt >= 0) {
                 rebalance();
             }
             return Optional.of(leases.untilNextUpdate());
@@ -255,6 +258,8 @@ public final class Controller<K> implements SmartLifecycle {
                     .limit(Math.ceilDiv(excess, 10))
                     .forEach(slot -> slot.suspend(options.renewalInterval()));
             leaseTask.request();
+        } else {
+            rebalanceAt = nanoTime() + options.leaseDuration().toNanos();
         }
     }
 
@@ -285,6 +290,7 @@ public final class Controller<K> implements SmartLifecycle {
 
         private boolean hasState;
         private int failures;
+        private long fencingToken;
 
         Slot(K key) {
             this.key = key;
@@ -332,21 +338,34 @@ public final class Controller<K> implements SmartLifecycle {
             if (leaseName.isPresent() && (lease.isEmpty() || !leases.isValid(leaseName.get()))) {
                 return Optional.of(options.retryInterval());
             }
+            lease.ifPresent(this::releaseIfHeldByAnotherSince);
             return Optional.of(reconcile(lease));
+        }
+
+        /** Each grant increments the token, so a gap means that another replica has worked on the key. */
+        private void releaseIfHeldByAnotherSince(Lease lease) {
+            long grants = lease.fencingToken() - fencingToken;
+            if (grants < 0 || grants > 1) {
+                release();
+            }
+            fencingToken = lease.fencingToken();
         }
 
         private Duration reconcile(Optional<Lease> lease) {
             Supplier<Instant> clock = leaseName
                     .flatMap(leases::storeClock)
                     .orElse(() -> runtime.store().read(StateView::now));
-            ReconcileContext context = new ReconcileContext(runtime.store(), lease, clock, failures, task::request);
+            Duration retryDelay = Duration.ofMillis(backoff.apply(failures + 1));
+            ReconcileContext context =
+                    new ReconcileContext(runtime.store(), lease, clock, failures, retryDelay, task::request);
             String outcome = "success";
             startedAt = nanoTime();
             running = true;
             hasState = true;
             try {
                 Duration delay = reconciler.reconcile(key, context);
-                failures = 0;
+                failures = context.hasFailed() ? failures + 1 : 0;
+                outcome = context.hasFailed() ? "backoff" : outcome;
                 return delay;
             } catch (LeaseLostException e) {
                 outcome = "lease_lost";
@@ -364,10 +383,10 @@ public final class Controller<K> implements SmartLifecycle {
                 return options.retryInterval();
             } catch (RuntimeException | Error e) {
                 outcome = "error";
-                Duration delay = Duration.ofMillis(backoff.apply(++failures));
-                suspend(delay);
-                logFailure("reconcile " + key + " (failure " + failures + "; retrying in " + delay + ")", e);
-                return delay;
+                failures++;
+                suspend(retryDelay);
+                logFailure("reconcile " + key + " (failure " + failures + "; retrying in " + retryDelay + ")", e);
+                return retryDelay;
             } finally {
                 running = false;
                 timer(outcome).record(nanoTime() - startedAt, TimeUnit.NANOSECONDS);
@@ -379,7 +398,7 @@ public final class Controller<K> implements SmartLifecycle {
                 hasState = false;
                 try {
                     reconciler.release(key);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     logFailure("release " + key, e);
                 }
             }

@@ -6,12 +6,21 @@ import java.time.Duration;
  * The name, concurrency and timing of a {@link Controller}.
  *
  * @param name identifies the controller in thread names, logs and the {@code controller} tag of metrics
- * @param workers the maximum number of keys that are reconciled concurrently
+ * @param workers the maximum number of keys that are reconciled concurrently; keep it well below the size of the
+ *     connection pool, which lease renewals share
  * @param leaseDuration how long a lease lasts, and so how long a dead replica delays its keys
  * @param retryInterval the delay before listing the keys again, before retrying a lease that another replica holds or a
  *     store that is unavailable, and before the first retry of a failed key
+ * @param maxBackoff the longest delay before a retry of a failed key
  */
-public record ControllerOptions(String name, int workers, Duration leaseDuration, Duration retryInterval) {
+public record ControllerOptions(
+        String name, int workers, Duration leaseDuration, Duration retryInterval, Duration maxBackoff) {
+
+    /** Creates options with a maximum backoff of one minute. */
+    public ControllerOptions(String name, int workers, Duration leaseDuration, Duration retryInterval) {
+        this(name, workers, leaseDuration, retryInterval, Duration.ofMinutes(1));
+    }
+
     /** Renewing after a third of the duration lets one renewal fail without losing the lease. */
     Duration renewalInterval() {
         return leaseDuration.dividedBy(3);

@@ -5,6 +5,7 @@ import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -18,14 +19,22 @@ public final class ReconcileContext {
     private final Optional<Lease> lease;
     private final Supplier<Instant> clock;
     private final int failures;
+    private final Duration backoff;
     private final Runnable waker;
+    private boolean failed;
 
     ReconcileContext(
-            ClusterStateStore store, Optional<Lease> lease, Supplier<Instant> clock, int failures, Runnable waker) {
+            ClusterStateStore store,
+            Optional<Lease> lease,
+            Supplier<Instant> clock,
+            int failures,
+            Duration backoff,
+            Runnable waker) {
         this.store = store;
         this.lease = lease;
         this.clock = clock;
         this.failures = failures;
+        this.backoff = backoff;
         this.waker = waker;
     }
 
@@ -46,9 +55,24 @@ public final class ReconcileContext {
         return clock.get();
     }
 
-    /** Returns how many consecutive earlier calls for this key threw an unexpected exception. */
+    /** Returns how many consecutive earlier calls for this key threw an unexpected exception or backed off. */
     public int failures() {
         return failures;
+    }
+
+    /**
+     * Counts this call as failed for an expected reason, such as an unreachable remote service. Unlike after an
+     * exception, the key keeps its lease and can be woken early.
+     *
+     * @return the delay to return from {@link Reconciler#reconcile}, which doubles with each consecutive failure
+     */
+    public Duration backOff() {
+        failed = true;
+        return backoff;
+    }
+
+    boolean hasFailed() {
+        return failed;
     }
 
     /** Returns a callback that queues the key again. It is thread-safe and remains valid until the key is released. */

@@ -16,7 +16,9 @@ public class ReconcilerAutoConfiguration {
     @Lazy
     ReconcilerRuntime reconcilerRuntime(
             ClusterStateStore store, Leases leases, Environment environment, MeterRegistry meters) {
-        String holder = environment.getRequiredProperty("spring.application.name") + "-" + UUID.randomUUID();
+        // The process ID lets an operator find the holder of a lease.
+        String holder = environment.getRequiredProperty("spring.application.name") + " "
+                + ProcessHandle.current().pid() + " " + UUID.randomUUID();
         return new ReconcilerRuntime(store, leases, holder, System::nanoTime, meters);
     }
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -100,6 +101,26 @@ public final class ClusterStateReplica implements AutoCloseable {
     /** Adds a listener. It must return quickly, because the copy is not updated while it runs. */
     public void onChange(Consumer<ClusterState> listener) {
         listeners.add(listener);
+    }
+
+    /**
+     * Adds a listener for each cluster that was added, changed or deleted. A change of the global pause or of the
+     * routing controls counts for every cluster. The listener must return quickly.
+     */
+    public void onClusterChange(Consumer<ClusterId> listener) {
+        AtomicReference<ClusterState> last = new AtomicReference<>(state);
+        onChange(after -> {
+            ClusterState before = last.getAndSet(after);
+            boolean global = !before.globalPause().equals(after.globalPause())
+                    || !before.off().equals(after.off());
+            Set<ClusterId> ids = new LinkedHashSet<>(before.clusters().keySet());
+            ids.addAll(after.clusters().keySet());
+            ids.stream()
+                    .filter(id -> global
+                            || !Objects.equals(
+                                    before.clusters().get(id), after.clusters().get(id)))
+                    .forEach(listener);
+        });
     }
 
     public void start() {

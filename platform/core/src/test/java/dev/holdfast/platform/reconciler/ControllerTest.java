@@ -208,11 +208,12 @@ class ControllerTest {
         };
         replica.controller.start();
         try {
-            await().until(() -> replica.calls.size() == 2);
+            await().until(() -> replica.calls.containsAll(List.of("blocked", "free")));
+            int before = replica.calls.size();
             replica.controller.wake("blocked");
             replica.controller.wake("blocked");
             replica.controller.wake("free");
-            await().until(() -> replica.calls.size() >= 3);
+            await().until(() -> replica.calls.size() > before);
             assertThat(replica.calls).filteredOn("blocked"::equals).hasSize(1);
 
             unblock.release();
@@ -222,6 +223,33 @@ class ControllerTest {
             unblock.release(10);
             replica.controller.stop();
         }
+    }
+
+    @Test
+    void discardsStateIfAnotherReplicaHeldTheLeaseBetweenTwoRenewals() {
+        Replica paused = new Replica("one", "a");
+        Replica second = new Replica("two", "a");
+        step(1, paused);
+        step(16, second);
+        second.controller.stop();
+
+        step(1, paused);
+
+        assertThat(paused.calls).hasSize(2);
+        assertThat(paused.released).containsExactly("a");
+    }
+
+    @Test
+    void expectedFailureBacksOffAndKeepsTheLease() {
+        Replica first = new Replica("one", "a");
+        Replica second = new Replica("two", "a");
+        List<Long> delays = new ArrayList<>();
+        first.action = (_, context) -> delays.add(context.backOff().toMillis());
+
+        step(3, first, second);
+
+        assertThat(delays).containsExactly(200L, 400L, 800L);
+        assertThat(second.calls).isEmpty();
     }
 
     private void step(int times, Replica... replicas) {
