@@ -4,6 +4,8 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -19,18 +21,27 @@ final class PostgresClusterStateStore implements ClusterStateStore {
     private final ChangeFeed feed;
     private final Duration observerTtl;
     private final LongSupplier nanoClock;
+    private final Timer lockWait;
+    private final Timer lockHold;
 
     PostgresClusterStateStore(
             StoreTransactions transactions,
             StoreTables tables,
             ChangeFeed feed,
             Duration observerTtl,
-            LongSupplier nanoClock) {
+            LongSupplier nanoClock,
+            MeterRegistry meters) {
         this.transactions = transactions;
         this.tables = tables;
         this.feed = feed;
         this.observerTtl = observerTtl;
         this.nanoClock = nanoClock;
+        this.lockWait = Timer.builder("holdfast.store.lock.wait")
+                .description("Time that a change waited for the revision lock, including one round trip")
+                .register(meters);
+        this.lockHold = Timer.builder("holdfast.store.lock.hold")
+                .description("Time that a change held the revision lock, excluding its commit")
+                .register(meters);
     }
 
     @Override
@@ -50,11 +61,16 @@ final class PostgresClusterStateStore implements ClusterStateStore {
     }
 
     private <T> T apply(Function<? super StateChange, ? extends T> work) {
-        PostgresChange change =
-                new PostgresChange(tables, observerTtl, PostgresView.RevisionCounter.lock(tables), nanoClock);
-        T result = work.apply(change);
-        change.finish();
-        return result;
+        PostgresView.RevisionCounter locked = lockWait.record(() -> PostgresView.RevisionCounter.lock(tables));
+        Timer.Sample held = Timer.start();
+        try {
+            PostgresChange change = new PostgresChange(tables, observerTtl, locked, nanoClock);
+            T result = work.apply(change);
+            change.finish();
+            return result;
+        } finally {
+            held.stop(lockHold);
+        }
     }
 
     @Override

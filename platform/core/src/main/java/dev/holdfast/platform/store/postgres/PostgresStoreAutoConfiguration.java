@@ -8,6 +8,8 @@ import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.StoreRetention;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -92,8 +94,18 @@ public class PostgresStoreAutoConfiguration {
 
     @Bean
     ClusterStateStore clusterStateStore(
-            StoreTransactions transactions, StoreTables tables, ChangeFeed feed, StoreProperties properties) {
-        return new PostgresClusterStateStore(transactions, tables, feed, properties.observerTtl(), System::nanoTime);
+            StoreTransactions transactions,
+            StoreTables tables,
+            ChangeFeed feed,
+            StoreProperties properties,
+            Optional<MeterRegistry> meters) {
+        return new PostgresClusterStateStore(
+                transactions,
+                tables,
+                feed,
+                properties.observerTtl(),
+                System::nanoTime,
+                meters.orElseGet(SimpleMeterRegistry::new));
     }
 
     @Bean

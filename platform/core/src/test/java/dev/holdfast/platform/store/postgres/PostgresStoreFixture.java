@@ -5,6 +5,7 @@ import dev.holdfast.platform.store.Leases;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.ObserverRegistry;
 import dev.holdfast.platform.store.StoreRetention;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -66,7 +67,8 @@ public final class PostgresStoreFixture implements AutoCloseable {
                 context.getBean(StoreTables.class),
                 feed,
                 context.getBean(StoreProperties.class).observerTtl(),
-                nanoClock);
+                nanoClock,
+                new SimpleMeterRegistry());
     }
 
     public Leases leases() {
