@@ -25,6 +25,9 @@ import org.springframework.web.client.RestClientException;
 /**
  * Polls the agents of one cluster, each on its own virtual thread, and caches their latest reports. A poll also shows
  * the agent that the control plane is alive. Polling does not depend on the store.
+ *
+ * <p>During an idle period, each agent holds one long poll. Its report becomes old meanwhile, so it counts as not polled
+ * until it has responded to an ordinary poll again.
  */
 public final class AgentStatusPoller implements AutoCloseable {
 
@@ -32,6 +35,9 @@ public final class AgentStatusPoller implements AutoCloseable {
 
     /** A single failure may only mean that the connection was broken. */
     private static final int FAILURE_THRESHOLD = 2;
+
+    /** Exceeds any idle period. Constant, so that the clients can be reused. */
+    private static final Duration IDLE_POLL_TIMEOUT = Duration.ofSeconds(7);
 
     private final ClusterId cluster;
     private final AgentClientFactory clientFactory;
@@ -41,6 +47,9 @@ public final class AgentStatusPoller implements AutoCloseable {
     private final Map<NodeId, ReceivedReport> latestReports = new ConcurrentHashMap<>();
     private final Map<NodeId, NodePoller> pollers = new ConcurrentHashMap<>();
     private final AtomicLong epoch = new AtomicLong();
+
+    /** The end of the idle period. Guarded by {@code this}. */
+    private long idleUntil;
 
     /**
      * The latest report of an agent.
@@ -72,7 +81,7 @@ public final class AgentStatusPoller implements AutoCloseable {
      * Creates a poller.
      *
      * @param interval time between two polls of an agent
-     * @param onChange called when a report changes; a new WAL position counts only for a node prepared for promotion.
+     * @param onChange called when a report changes or an idle period must end; a new WAL position counts only for a node prepared for promotion.
      *     Must not block.
      */
     public AgentStatusPoller(
@@ -86,15 +95,18 @@ public final class AgentStatusPoller implements AutoCloseable {
         this.interval = interval;
         this.nanoClock = nanoClock;
         this.onChange = onChange;
+        this.idleUntil = nanoClock.getAsLong();
     }
 
     /**
-     * Polls exactly these agents from now on.
+     * Polls exactly these agents from now on, and ends any idle period.
      *
      * @param knownEpoch the cluster's epoch, which is sent to the agents; 0 if unknown
      */
-    public void track(Map<NodeId, Endpoint> agents, long knownEpoch) {
+    public synchronized void track(Map<NodeId, Endpoint> agents, long knownEpoch) {
         epoch.set(knownEpoch);
+        long now = nanoClock.getAsLong();
+        idleUntil = now;
         pollers.values().removeIf(poller -> {
             boolean obsolete = !poller.address.equals(agents.get(poller.node));
             if (obsolete) {
@@ -104,13 +116,25 @@ public final class AgentStatusPoller implements AutoCloseable {
             return obsolete;
         });
         agents.forEach((node, address) -> {
-            if (!pollers.containsKey(node)) {
-                NodePoller poller = new NodePoller(node, address);
+            NodePoller previous = pollers.get(node);
+            if (previous == null || (previous.outdated && previous.heldUntil - now > interval.toNanos())) {
+                // A long poll cannot be shortened, so it is abandoned.
+                Optional.ofNullable(previous).ifPresent(NodePoller::close);
+                NodePoller poller = new NodePoller(node, address, previous != null);
                 // Register before starting, because responses from unregistered nodes are ignored.
                 pollers.put(node, poller);
                 poller.start();
             }
         });
+    }
+
+    /**
+     * Starts an idle period, in which only a change of the server's state or a failed poll is reported.
+     *
+     * @param period at most 5 s
+     */
+    public synchronized void idleFor(Duration period) {
+        idleUntil = nanoClock.getAsLong() + period.toNanos();
     }
 
     /** Returns the latest report of each agent that has ever responded. */
@@ -130,7 +154,8 @@ public final class AgentStatusPoller implements AutoCloseable {
     public boolean hasPolledAllNodes() {
         long now = nanoClock.getAsLong();
         return pollers.values().stream()
-                .allMatch(poller -> latestReports.containsKey(poller.node) || poller.pending.isOverdue(now));
+                .allMatch(poller ->
+                        (latestReports.containsKey(poller.node) && !poller.outdated) || poller.pending.isOverdue(now));
     }
 
     /**
@@ -206,11 +231,17 @@ public final class AgentStatusPoller implements AutoCloseable {
         private final Endpoint address;
         private final AgentApi agent;
         private final CountDownLatch closed = new CountDownLatch(1);
-        private long requestedAt;
         private boolean reachable = true;
         private volatile PendingResponse pending;
 
-        private NodePoller(NodeId node, Endpoint address) {
+        /** Whether the latest report may have aged during an idle period. */
+        private volatile boolean outdated;
+
+        /** When the current poll ends at the latest. */
+        private volatile long heldUntil = nanoClock.getAsLong();
+
+        private NodePoller(NodeId node, Endpoint address, boolean outdated) {
+            this.outdated = outdated;
             this.node = node;
             this.address = address;
             this.agent = clientFactory.clientFor(address);
@@ -238,19 +269,40 @@ public final class AgentStatusPoller implements AutoCloseable {
 
         /** Returns zero or less if the agent held the long poll for the whole interval. */
         private long nanosUntilNextPoll() {
-            return requestedAt + interval.toNanos() - nanoClock.getAsLong();
+            return heldUntil - nanoClock.getAsLong();
+        }
+
+        /** Returns how long the agent may hold the poll that starts now. */
+        private Duration beginPoll(long now) {
+            synchronized (AgentStatusPoller.this) {
+                boolean idle = !outdated && idleUntil - now > interval.toNanos();
+                heldUntil = idle ? idleUntil : now + interval.toNanos();
+                if (idle) {
+                    pending = new PendingResponse(nextResponseDeadline(), pending.failures());
+                    outdated = true;
+                }
+                return Duration.ofNanos(heldUntil - now);
+            }
         }
 
         private void poll() {
-            requestedAt = nanoClock.getAsLong();
+            long requestedAt = nanoClock.getAsLong();
+            boolean refresh = outdated;
+            Duration hold = beginPoll(requestedAt);
+            boolean idle = hold.compareTo(interval) > 0;
             long known = epoch.get();
+            // Without a known state, the agent responds immediately.
             Optional<PostgresState> state = Optional.ofNullable(latestReports.get(node))
+                    .filter(_ -> !refresh)
                     .map(newest -> newest.report().state());
             try {
-                dev.holdfast.api.agent.AgentReport report = agent.state(
-                        known > 0 ? Optional.of(known) : Optional.empty(),
-                        state,
-                        Optional.of(Math.toIntExact(interval.toMillis())));
+                dev.holdfast.api.agent.AgentReport report = (idle
+                                ? clientFactory.clientFor(address, IDLE_POLL_TIMEOUT)
+                                : agent)
+                        .state(
+                                known > 0 ? Optional.of(known) : Optional.empty(),
+                                state,
+                                Optional.of(Math.toIntExact(hold.toMillis())));
                 if (closed.getCount() == 0) {
                     return;
                 }
@@ -264,8 +316,14 @@ public final class AgentStatusPoller implements AutoCloseable {
                     log.info("Agent of node {} at {} is reachable again", node, address);
                 }
                 reachable = true;
+                if (refresh) {
+                    outdated = false;
+                    onChange.run();
+                }
             } catch (RestClientException e) {
-                recordFailure(CallFailures.describe(e));
+                if (closed.getCount() > 0) {
+                    recordFailure(CallFailures.describe(e));
+                }
             }
         }
 
@@ -282,6 +340,9 @@ public final class AgentStatusPoller implements AutoCloseable {
                 log.warn("Failed to poll the agent of node {} at {}: {}", node, address, error);
             }
             reachable = false;
+            if (outdated && pending.failures() <= FAILURE_THRESHOLD) {
+                onChange.run();
+            }
         }
     }
 }

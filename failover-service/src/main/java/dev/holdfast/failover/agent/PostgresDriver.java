@@ -7,6 +7,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,11 @@ public final class PostgresDriver implements ClusterDriver {
     @Override
     public void dispatch(NodeCommand nodeCommand, CompletionListener listener) {
         dispatcher.dispatch(nodeCommand, addresses, listener::onCompleted);
+    }
+
+    @Override
+    public void idleFor(Duration period) {
+        statusPoller.idleFor(period);
     }
 
     @Override

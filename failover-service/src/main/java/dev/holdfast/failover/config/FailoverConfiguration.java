@@ -6,17 +6,18 @@ import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.client.HookClientFactory;
-import dev.holdfast.failover.primary.ClusterOwnershipReconciler;
+import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.FailoverCommands;
-import dev.holdfast.failover.primary.PrimaryControlLoop;
+import dev.holdfast.failover.primary.PrimaryReconciler;
 import dev.holdfast.failover.report.FailoverMetrics;
-import dev.holdfast.failover.spare.SpareMetrics;
 import dev.holdfast.failover.spare.SpareReconciler;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Leases;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.time.Duration;
@@ -39,16 +40,19 @@ class FailoverConfiguration {
     @Bean
     AgentClientFactory agentCalls(RestClient.Builder builder, FailoverSettings settings, AccessSettings access) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
-        Map<Endpoint, AgentApi> agents = new ConcurrentHashMap<>();
+        record Key(Endpoint address, Duration timeout) {}
+        Map<Key, AgentApi> agents = new ConcurrentHashMap<>();
         return new AgentClientFactory() {
             @Override
             public AgentApi clientFor(Endpoint address) {
-                return agents.computeIfAbsent(address, each -> clientFor(each, settings.responseTimeout()));
+                return clientFor(address, settings.responseTimeout());
             }
 
             @Override
             public AgentApi clientFor(Endpoint address, Duration timeout) {
-                return clients.service(AgentApi.class, URI.create("http://" + address), timeout);
+                return agents.computeIfAbsent(
+                        new Key(address, timeout),
+                        _ -> clients.service(AgentApi.class, URI.create("http://" + address), timeout));
             }
         };
     }
@@ -88,30 +92,30 @@ class FailoverConfiguration {
         return new FailoverMetrics(registry, store);
     }
 
-    @Bean(initMethod = "start")
-    PrimaryControlLoop primaryLoop(
-            ClusterStateStore store,
-            Leases leases,
+    @Bean
+    FailoverClients failoverClients(
+            AgentClientFactory agentClientFactory, HookClientFactory hookCalls, ExecutorService agentCommandExecutor) {
+        return new FailoverClients(agentClientFactory, hookCalls, agentCommandExecutor);
+    }
+
+    @Bean
+    Controller<ClusterId> primaryReconciler(
+            ReconcilerRuntime runtime,
             ClusterStateReplica replica,
-            AgentClientFactory agentClientFactory,
-            HookClientFactory hookCalls,
-            ExecutorService agentCommandExecutor,
-            FailoverMetrics failoverMetrics,
-            MeterRegistry registry,
-            FailoverSettings settings) {
-        ClusterOwnershipReconciler.SharedState shared =
-                new ClusterOwnershipReconciler.SharedState(store, leases, replica);
-        ClusterOwnershipReconciler.Clients clients =
-                new ClusterOwnershipReconciler.Clients(agentClientFactory, hookCalls, agentCommandExecutor);
-        ClusterOwnershipReconciler.ReplicaContext replicaContext =
-                new ClusterOwnershipReconciler.ReplicaContext(leaseHolder(), System::nanoTime, failoverMetrics);
-        return new PrimaryControlLoop(
-                shared,
-                clients,
-                settings.timings(),
-                replicaContext,
-                Thread.ofPlatform().name("primaries").factory(),
-                new SpareReconciler(shared, clients, settings.timings(), replicaContext, new SpareMetrics(registry)));
+            FailoverClients clients,
+            FailoverSettings settings,
+            FailoverMetrics metrics) {
+        return PrimaryReconciler.controller(runtime, replica, clients, settings.timings(), metrics);
+    }
+
+    @Bean
+    Controller<ClusterId> spareReconciler(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            FailoverClients clients,
+            FailoverSettings settings,
+            FailoverMetrics metrics) {
+        return SpareReconciler.controller(runtime, replica, clients, settings.timings(), metrics);
     }
 
     /** Returns a lease holder name that is unique among replicas and identifies this process to an operator. */

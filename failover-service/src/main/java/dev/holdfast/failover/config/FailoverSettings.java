@@ -15,7 +15,7 @@ import org.springframework.validation.annotation.Validated;
  * @param tickInterval the interval between reconciliations of a cluster, unless one is triggered earlier
  * @param leaseTimeToLive how long after a replica fails until another can take over its clusters
  * @param pollInterval the interval between polls of an agent. Keep it well below the {@code timing.freshness} of
- *     clusters
+ *     clusters. A replica that owns more than 50 clusters polls idle clusters less often
  * @param connectTimeout the timeout for connecting to an agent
  * @param responseTimeout the timeout for an agent's response; a command that takes longer continues and is polled
  */
@@ -41,7 +41,7 @@ record FailoverSettings(
         if (tickInterval.multipliedBy(3).compareTo(leaseTimeToLive) > 0) {
             throw new IllegalArgumentException("holdfast.failover.lease-time-to-live (" + leaseTimeToLive
                     + ") must be at least three times holdfast.failover.tick-interval (" + tickInterval
-                    + "), or leases expire between ticks");
+                    + ")");
         }
     }
 

@@ -1,9 +1,7 @@
 package dev.holdfast.failover.config;
 
-import dev.holdfast.failover.primary.PrimaryControlLoop;
 import dev.holdfast.failover.publication.EndpointProvider;
 import dev.holdfast.failover.publication.EndpointProviders;
-import dev.holdfast.failover.publication.PublicationMetrics;
 import dev.holdfast.failover.publication.PublicationQueries;
 import dev.holdfast.failover.publication.PublicationReconciler;
 import dev.holdfast.failover.publication.UnconfiguredEndpointProvider;
@@ -12,19 +10,13 @@ import dev.holdfast.failover.publication.dns.DnsEndpointProvider;
 import dev.holdfast.failover.publication.kubernetes.KubernetesEndpointProvider;
 import dev.holdfast.failover.publication.kubernetes.LazyKubernetesClient;
 import dev.holdfast.model.publication.Publication;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Leases;
-import dev.holdfast.platform.store.RenewingLease;
-import dev.holdfast.platform.store.StoreUnavailableException;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -34,25 +26,6 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({PublicationSettings.class, DnsSettings.class, KubernetesSettings.class})
 class PublicationConfiguration {
-
-    /** How long the records of clusters without a primary are not updated after the replica that owns them fails. */
-    private static final Duration STEERING_LEASE_TTL = Duration.ofSeconds(3);
-
-    private static boolean hasPrimary(ClusterState state, ClusterId cluster) {
-        return Optional.ofNullable(state.clusters().get(cluster))
-                .filter(clusterSnapshot ->
-                        clusterSnapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE)
-                .isPresent();
-    }
-
-    /** While the store is unavailable, no replica holds the lease and the published endpoints remain unchanged. */
-    private static boolean holdsLease(RenewingLease lease) {
-        try {
-            return lease.current().isPresent();
-        } catch (StoreUnavailableException e) {
-            return false;
-        }
-    }
 
     /** Does not connect until it is first used. */
     @Bean
@@ -107,27 +80,17 @@ class PublicationConfiguration {
     }
 
     @Bean
-    PublicationReconciler publicationLoop(
-            ClusterStateStore store,
-            Leases leases,
+    Controller<PublicationReconciler.Key> publicationReconciler(
+            ReconcilerRuntime runtime,
             ClusterStateReplica replica,
-            PrimaryControlLoop primaryControlLoop,
             EndpointProviders endpointProviders,
             PublicationSettings settings,
-            MeterRegistry registry) {
-        RenewingLease steering = new RenewingLease(
-                leases, "steering", "failover-service-" + UUID.randomUUID(), STEERING_LEASE_TTL, System::nanoTime);
-        return new PublicationReconciler(
-                new PublicationReconciler.SharedState(
-                        store,
-                        replica,
-                        cluster -> hasPrimary(replica.state(), cluster)
-                                ? primaryControlLoop.owns(cluster)
-                                : holdsLease(steering)),
+            FailoverSettings failover) {
+        return PublicationReconciler.controller(
+                runtime,
+                replica,
                 endpointProviders,
-                settings.timings(),
-                InstantSource.system(),
-                System::nanoTime,
-                new PublicationMetrics(registry));
+                settings.timings(failover.leaseTimeToLive()),
+                InstantSource.system());
     }
 }

@@ -28,10 +28,7 @@ record PublicationSettings(
         @DefaultValue("30s") @NotNull @DurationMin(millis = 10) @DurationMax(minutes = 10)
         Duration maxRetryDelay) {
 
-    /** The ownership check is local to this process, so it can run often. */
-    private static final Duration OWNERSHIP_CHECK_INTERVAL = Duration.ofMillis(200);
-
-    PublicationTimings timings() {
-        return new PublicationTimings(resyncInterval, retryDelay, maxRetryDelay, OWNERSHIP_CHECK_INTERVAL);
+    PublicationTimings timings(Duration leaseDuration) {
+        return new PublicationTimings(resyncInterval, retryDelay, maxRetryDelay, leaseDuration);
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.NodeId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ public interface ClusterDriver extends AutoCloseable {
     boolean supports(ClusterSettings settings);
 
     /**
-     * Tracks exactly these nodes from now on.
+     * Tracks exactly these nodes from now on, and ends any idle period.
      *
      * @param record empty while the cluster has no primary
      */
@@ -38,6 +39,9 @@ public interface ClusterDriver extends AutoCloseable {
      * again, because commands are idempotent.
      */
     void dispatch(NodeCommand nodeCommand, CompletionListener listener);
+
+    /** Observes the nodes less closely, until the period ends or {@link #track} is called. */
+    default void idleFor(Duration period) {}
 
     /** Receives the result of a command once it is known to have succeeded or failed. */
     @FunctionalInterface

@@ -14,8 +14,8 @@ import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.StateView;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +34,16 @@ final class ConsistencyReconciler implements AutoCloseable {
     private static final int MAX_EVENTS = 20;
 
     private final ClusterStateStore store;
+    private final DeferrableWork deferrable;
     private final ConsistencyChecker checker;
     private final FailoverMetrics metrics;
     private long dueEpoch;
     private long completedEpoch;
 
-    ConsistencyReconciler(ClusterStateStore store, ConsistencyChecker checker, FailoverMetrics metrics) {
+    ConsistencyReconciler(
+            ClusterStateStore store, ConsistencyChecker checker, DeferrableWork deferrable, FailoverMetrics metrics) {
         this.store = store;
+        this.deferrable = deferrable;
         this.checker = checker;
         this.metrics = metrics;
     }
@@ -54,7 +57,7 @@ final class ConsistencyReconciler implements AutoCloseable {
      * Starts or completes the check. Call it only after every agent has been polled. Store exceptions propagate, and
      * the next call retries.
      */
-    void reconcile(ClusterPrimary stored, PrimaryDecisionInput input, Lease lease) {
+    void reconcile(ClusterPrimary stored, PrimaryDecisionInput input, ReconcileContext context) {
         long epoch = stored.record().fencingToken().epoch();
         FailoverPhase phase = stored.record().phase();
         boolean acceptsWrites = phase == FailoverPhase.RECOVERING || phase == FailoverPhase.STEADY;
@@ -63,11 +66,14 @@ final class ConsistencyReconciler implements AutoCloseable {
                 || input.cluster().cluster().settings().postgresql().isEmpty()) {
             return;
         }
-        if (epoch != dueEpoch && !store.<Boolean>read(view -> isCheckDue(view, stored.cluster(), epoch))) {
-            completedEpoch = epoch;
+        if (epoch != dueEpoch && phase == FailoverPhase.STEADY) {
+            deferrable.runOrDefer(stored.cluster(), context.waker(), () -> lookUpCheck(stored.cluster(), epoch));
+        } else if (epoch != dueEpoch) {
+            lookUpCheck(stored.cluster(), epoch);
+        }
+        if (epoch != dueEpoch) {
             return;
         }
-        dueEpoch = epoch;
         List<MemberState> members = members(stored, input);
         boolean doneWaiting = phase == FailoverPhase.STEADY || haveAllNodesRejoined(stored, members);
         Optional<List<ConsistencyCheckResult>> results = results(stored, input, members, doneWaiting);
@@ -77,7 +83,15 @@ final class ConsistencyReconciler implements AutoCloseable {
         ConsistencyFindings findings = new ConsistencyFindings(members, results.get());
         // Wait for rejoining nodes, unless the findings already need attention.
         if (doneWaiting || findings.needsAttention()) {
-            recordFindings(stored, findings, lease);
+            recordFindings(stored, findings, context);
+            completedEpoch = epoch;
+        }
+    }
+
+    private void lookUpCheck(ClusterId cluster, long epoch) {
+        if (store.<Boolean>read(view -> isCheckDue(view, cluster, epoch))) {
+            dueEpoch = epoch;
+        } else {
             completedEpoch = epoch;
         }
     }
@@ -156,15 +170,14 @@ final class ConsistencyReconciler implements AutoCloseable {
                 .findFirst();
     }
 
-    private void recordFindings(ClusterPrimary stored, ConsistencyFindings findings, Lease lease) {
+    private void recordFindings(ClusterPrimary stored, ConsistencyFindings findings, ReconcileContext context) {
         long epoch = stored.record().fencingToken().epoch();
-        boolean recorded = store.change(change -> {
+        boolean recorded = context.change(change -> {
             boolean due = change.primary(stored.cluster())
                             .filter(current -> current.record().fencingToken().epoch() == epoch)
                             .isPresent()
                     && isCheckDue(change, stored.cluster(), epoch);
             if (due) {
-                change.requireLease(lease);
                 PrimaryJournal.recordConsistencyFindings(change, stored, findings);
             }
             return due;

@@ -9,32 +9,26 @@ import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.HookRun;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.reconciler.ReconcileContext;
 
 /** Calls the hooks of one cluster that the store marks as due, and stores their results. Not thread-safe. */
 final class HookReconciler implements AutoCloseable {
 
-    private final ClusterStateStore store;
     private final HookDispatcher dueHooks;
     private final FailoverMetrics metrics;
 
-    HookReconciler(ClusterStateStore store, HookDispatcher dueHooks, FailoverMetrics metrics) {
-        this.store = store;
+    HookReconciler(HookDispatcher dueHooks, FailoverMetrics metrics) {
         this.dueHooks = dueHooks;
         this.metrics = metrics;
     }
 
     /** Starts due hooks and stores finished ones. Store exceptions propagate, and the next call retries. */
-    void reconcile(ClusterPrimary stored, FailoverPolicy policy, Lease lease) {
+    void reconcile(ClusterPrimary stored, FailoverPolicy policy, ReconcileContext context) {
         for (HookResult result : dueHooks.dispatch(stored.hooks().runs(), policy)) {
-            boolean recorded = store.change(change -> change.primary(stored.cluster())
+            boolean recorded = context.change(change -> change.primary(stored.cluster())
                     .filter(current -> isDue(current, result.run()))
-                    .map(current -> {
-                        change.requireLease(lease);
-                        return PrimaryJournal.recordHookResult(
-                                change, current, result, shouldAbortSwitchover(current, policy, result));
-                    })
+                    .map(current -> PrimaryJournal.recordHookResult(
+                            change, current, result, shouldAbortSwitchover(current, policy, result)))
                     .isPresent());
             if (recorded) {
                 metrics.recordHookCall(stored.cluster(), result.run(), result.succeeded());

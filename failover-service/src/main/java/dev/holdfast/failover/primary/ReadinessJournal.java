@@ -5,8 +5,8 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.StateView;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +26,7 @@ final class ReadinessJournal {
     private final ClusterId cluster;
 
     private final ClusterStateStore store;
+    private final DeferrableWork deferrable;
 
     private String current = "";
 
@@ -33,13 +34,14 @@ final class ReadinessJournal {
 
     private boolean journaled;
 
-    ReadinessJournal(ClusterId cluster, ClusterStateStore store) {
+    ReadinessJournal(ClusterId cluster, ClusterStateStore store, DeferrableWork deferrable) {
         this.cluster = cluster;
         this.store = store;
+        this.deferrable = deferrable;
     }
 
     /** Records the readiness once it is stable, unless the last event says the same, whichever replica wrote that. */
-    void update(FailoverReadiness readiness, Instant now, Lease lease) {
+    void update(FailoverReadiness readiness, Instant now, ReconcileContext context) {
         String conditions = readiness.conditions().stream()
                 .map(condition -> condition.type()
                         + condition.node().map(node -> ":" + node).orElse(""))
@@ -53,20 +55,21 @@ final class ReadinessJournal {
         if (journaled || now.isBefore(currentSince.plus(STABLE_FOR))) {
             return;
         }
+        deferrable.runOrDefer(cluster, context.waker(), () -> record(readiness, conditions, context));
+    }
+
+    private void record(FailoverReadiness readiness, String conditions, ReconcileContext context) {
         if (!store.read(this::lastJournaled).equals(conditions)) {
-            store.change(change -> {
-                change.requireLease(lease);
-                return change.record(
-                        JournalEntry.of(EventType.READINESS_CHANGED, PrimaryJournal.SERVICE_ACTOR, message(readiness))
-                                .about(cluster)
-                                .with(Map.of(
-                                        "status",
-                                        readiness.status().name(),
-                                        "dataLoss",
-                                        readiness.dataLoss().name(),
-                                        CONDITIONS,
-                                        conditions)));
-            });
+            context.change(change -> change.record(
+                    JournalEntry.of(EventType.READINESS_CHANGED, PrimaryJournal.SERVICE_ACTOR, message(readiness))
+                            .about(cluster)
+                            .with(Map.of(
+                                    "status",
+                                    readiness.status().name(),
+                                    "dataLoss",
+                                    readiness.dataLoss().name(),
+                                    CONDITIONS,
+                                    conditions))));
         }
         journaled = true;
     }

@@ -13,18 +13,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes one cluster to one provider, on its own thread, while this replica owns the cluster. Ownership only
- * distributes the work. An older state cannot replace a newer one because each update is conditional on the state that
- * was read, including its version.
+ * Publishes one cluster to one provider. An older state cannot replace a newer one, because each update is conditional
+ * on the state that was read, including its version. Not thread-safe.
  */
 final class EndpointPublisher implements AutoCloseable {
 
@@ -39,184 +35,91 @@ final class EndpointPublisher implements AutoCloseable {
     private final ClusterId cluster;
     private final Context context;
     private final PublicationJournal journal;
-    private final Semaphore wakeUps = new Semaphore(0);
-    private final Thread thread;
-    private volatile Assignment assignment;
-    private volatile boolean closed;
-    private volatile boolean terminated;
+    private final Gauge gauge;
     private volatile OptionalLong behindSince = OptionalLong.empty();
-
-    // Accessed only by the publisher thread.
+    private Assignment assignment;
     private @Nullable PublishedState cachedState;
     private long cachedAt;
-    private int failures;
-    private boolean owner;
-    private boolean ownershipMissed;
-    private @Nullable Gauge gauge;
 
     /**
      * The dependencies shared by all publishers.
      *
-     * @param ownsCluster whether this replica owns a cluster
      * @param nanoClock a monotonic clock
      */
     record Context(
-            ClusterStateStore store,
-            Predicate<ClusterId> ownsCluster,
-            PublicationTimings timings,
-            LongSupplier nanoClock,
-            PublicationMetrics metrics) {}
+            ClusterStateStore store, PublicationTimings timings, LongSupplier nanoClock, PublicationMetrics metrics) {}
 
     /**
      * The desired state.
      *
-     * @param withdrawalRevision the first revision in which the publication was no longer declared; empty while it is declared
+     * @param withdrawalRevision the first known revision without the publication; empty while it is declared
      * @param endpoints empty while the endpoints are unknown
      */
-    record Assignment(
+    private record Assignment(
             EndpointProvider provider, Optional<Revision> withdrawalRevision, Optional<DesiredEndpoints> endpoints) {
 
-        boolean isDeclared() {
-            return withdrawalRevision.isEmpty();
-        }
-
-        Assignment withdrawnAt(Revision revision) {
-            return isDeclared() ? new Assignment(provider, Optional.of(revision), Optional.empty()) : this;
-        }
-
         /** Returns the provider's representation of the endpoints, without the version. */
-        private Optional<SortedMap<String, SortedSet<String>>> content() {
+        Optional<SortedMap<String, SortedSet<String>>> content() {
             return endpoints.map(provider::content);
         }
-
-        private Optional<Long> epoch() {
-            return endpoints.map(desired -> desired.version().epoch());
-        }
-
-        private boolean differsFrom(Assignment other) {
-            return isDeclared() != other.isDeclared()
-                    || !epoch().equals(other.epoch())
-                    || !content().equals(other.content());
-        }
     }
 
-    EndpointPublisher(ClusterId cluster, Assignment assignment, Context context) {
+    EndpointPublisher(ClusterId cluster, EndpointProvider provider, Context context) {
         this.cluster = cluster;
-        this.assignment = assignment;
+        this.assignment = new Assignment(provider, Optional.empty(), Optional.empty());
         this.context = context;
         this.journal = new PublicationJournal(context.store(), cluster);
-        this.thread = Thread.ofVirtual()
-                .name("publisher-" + cluster + "-" + assignment.provider().kind())
-                .start(this::run);
+        this.gauge = context.metrics().registerLagGauge(cluster, provider.kind(), this::behindSeconds);
     }
 
-    /** Sets the desired state for the same provider. Returns false if this publisher has terminated. */
-    synchronized boolean update(Assignment newer) {
-        if (terminated) {
-            return false;
-        }
-        boolean changed = newer.differsFrom(assignment);
-        assignment = newer;
-        if (changed) {
-            wakeUps.release();
-        }
-        return true;
+    /** Sets the desired endpoints, which are empty while they are unknown. */
+    void declare(EndpointProvider provider, Optional<DesiredEndpoints> endpoints) {
+        assignment = new Assignment(provider, Optional.empty(), endpoints);
     }
 
-    /**
-     * Requests withdrawal as of the given revision. Returns false if this publisher has completed it and terminated.
-     */
-    synchronized boolean requestWithdrawal(Revision revision) {
-        return update(assignment.withdrawnAt(revision));
-    }
-
-    /** Terminates, unless the publication has been declared again. */
-    private synchronized void terminateIfWithdrawn() {
-        if (!assignment.isDeclared()) {
-            terminate();
+    /** Requests withdrawal as of the given revision, unless it is already requested. */
+    void undeclare(Revision revision) {
+        if (assignment.withdrawalRevision().isEmpty()) {
+            assignment = new Assignment(assignment.provider(), Optional.of(revision), Optional.empty());
         }
     }
 
     /**
-     * Removes the gauge before the termination becomes visible, because a new publisher registers one with the same
-     * name.
+     * Brings the provider to the desired state and journals the outcome.
+     *
+     * @param failures the number of consecutive failed attempts before this one
+     * @return whether the attempt succeeded
      */
-    private synchronized void terminate() {
-        releaseOwnership();
-        terminated = true;
+    boolean publish(int failures) {
+        EndpointProvider provider = assignment.provider();
+        try {
+            converge(assignment);
+            if (failures > 0) {
+                log.info("publishing {} to {} has recovered", cluster, provider.name());
+            }
+            behindSince = OptionalLong.empty();
+            journal.recordSuccess(provider);
+            return true;
+        } catch (PublicationException e) {
+            handleFailure(provider, String.valueOf(e.getMessage()), failures + 1);
+        } catch (RuntimeException e) {
+            log.error("publishing {} to {} failed unexpectedly", cluster, provider.name(), e);
+            handleFailure(provider, e.toString(), failures + 1);
+        } finally {
+            journal.flush();
+        }
+        return false;
     }
 
-    /** Stops the publisher and leaves the published endpoints unchanged. */
+    /** Returns whether the withdrawal is requested and journaled. Call it only after a successful attempt. */
+    boolean isFinished() {
+        return assignment.withdrawalRevision().isPresent() && !journal.hasPendingEvents();
+    }
+
+    /** Removes the gauge and leaves the published endpoints unchanged. */
     @Override
     public void close() {
-        closed = true;
-        thread.interrupt();
-    }
-
-    private void run() {
-        try {
-            while (!closed && !terminated) {
-                Duration delay = reconcile();
-                journal.flush();
-                if (wakeUps.tryAcquire(delay.toMillis(), TimeUnit.MILLISECONDS)) {
-                    wakeUps.drainPermits();
-                }
-            }
-        } catch (InterruptedException e) {
-            // Only close() interrupts this thread.
-            closed = true;
-        } finally {
-            // Only an Error ends the loop early. The next state change then starts a new publisher.
-            terminate();
-        }
-    }
-
-    /** Reconciles once and returns the delay until the next reconciliation. Catches all exceptions. */
-    private Duration reconcile() {
-        Assignment now = assignment;
-        try {
-            return publish(now);
-        } catch (PublicationException e) {
-            return handleFailure(now.provider(), String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
-            log.error(
-                    "publishing {} to {} failed unexpectedly",
-                    cluster,
-                    now.provider().name(),
-                    e);
-            return handleFailure(now.provider(), e.toString());
-        }
-    }
-
-    private Duration publish(Assignment now) throws PublicationException {
-        if (now.isDeclared() && !context.ownsCluster().test(cluster)) {
-            if (ownershipMissed) {
-                releaseOwnership();
-            }
-            // Release on the second miss, because a deleted cluster loses its owner shortly before withdrawal is
-            // requested.
-            ownershipMissed = true;
-            return context.timings().ownershipCheckInterval();
-        }
-        ownershipMissed = false;
-        if (!now.isDeclared() && !owner) {
-            // The replica that owned the publication withdraws it.
-            terminateIfWithdrawn();
-            return Duration.ZERO;
-        }
-        takeOwnership(now.provider());
-        converge(now);
-        if (failures > 0) {
-            log.info(
-                    "publishing {} to {} has recovered", cluster, now.provider().name());
-        }
-        failures = 0;
-        behindSince = OptionalLong.empty();
-        journal.recordSuccess(now.provider());
-        if (!now.isDeclared()) {
-            terminateIfWithdrawn();
-        }
-        return context.timings().ownershipCheckInterval();
+        context.metrics().remove(gauge);
     }
 
     private void converge(Assignment now) throws PublicationException {
@@ -271,7 +174,6 @@ final class EndpointPublisher implements AutoCloseable {
         long now = context.nanoClock().getAsLong();
         PublishedState cached = cachedState;
         if (cached != null
-                && failures == 0
                 && now - cachedAt < context.timings().resyncInterval().toNanos()) {
             return cached;
         }
@@ -281,9 +183,8 @@ final class EndpointPublisher implements AutoCloseable {
         return current;
     }
 
-    private Duration handleFailure(EndpointProvider provider, String cause) {
+    private void handleFailure(EndpointProvider provider, String cause, int failures) {
         markBehind();
-        failures++;
         cachedState = null;
         context.metrics().countUpdate(cluster, provider.kind(), Outcome.FAILED);
         if (failures == 1) {
@@ -292,7 +193,6 @@ final class EndpointPublisher implements AutoCloseable {
         if (failures >= FAILURES_BEFORE_EVENT) {
             journal.recordFailure(provider, cause);
         }
-        return context.timings().backoff(failures);
     }
 
     private void markBehind() {
@@ -308,25 +208,5 @@ final class EndpointPublisher implements AutoCloseable {
                 : Duration.ofNanos(context.nanoClock().getAsLong() - since.getAsLong())
                                 .toMillis()
                         / 1000.0;
-    }
-
-    private void takeOwnership(EndpointProvider provider) {
-        owner = true;
-        if (gauge == null) {
-            gauge = context.metrics().registerLagGauge(cluster, provider.kind(), this::behindSeconds);
-        }
-    }
-
-    /** Discards the cached state, which becomes stale once another replica owns the cluster. */
-    private void releaseOwnership() {
-        owner = false;
-        cachedState = null;
-        failures = 0;
-        behindSince = OptionalLong.empty();
-        journal.reset();
-        if (gauge != null) {
-            context.metrics().remove(gauge);
-            gauge = null;
-        }
     }
 }

@@ -116,9 +116,8 @@ final class PublicationJournal {
         }
     }
 
-    /** Clears the cached failure state, because another replica may now record events. */
-    void reset() {
-        failing = Optional.empty();
+    boolean hasPendingEvents() {
+        return !pendingEvents.isEmpty();
     }
 
     /** Writes the buffered events, and retains them if the store fails. */

@@ -7,11 +7,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.DoubleSupplier;
 
 /** Publication metrics, documented in {@code docs/guides/endpoint-publication.md}. */
-public final class PublicationMetrics {
+final class PublicationMetrics {
 
     private final MeterRegistry registry;
 
-    public PublicationMetrics(MeterRegistry registry) {
+    PublicationMetrics(MeterRegistry registry) {
         this.registry = registry;
     }
 

@@ -4,99 +4,136 @@ import dev.holdfast.failover.publication.plan.DesiredEndpoints;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Runs one publisher for each provider of each cluster, and passes it the desired state from the store. */
-public final class PublicationReconciler implements AutoCloseable {
+/** Runs an {@link EndpointPublisher} for each provider of each cluster. One replica publishes all clusters. */
+public final class PublicationReconciler implements Reconciler<PublicationReconciler.Key> {
 
-    private final EndpointProviders providers;
-    private final EndpointPublisher.Context context;
-    private final InstantSource clock;
-    private final CountDownLatch closing = new CountDownLatch(1);
-    private final Map<PublisherKey, EndpointPublisher> publishers = new HashMap<>();
-    private boolean closed;
-
-    /** Identifies the publisher of one cluster and provider. */
-    private record PublisherKey(ClusterId cluster, String provider) {}
-
-    /**
-     * The state shared by all replicas.
-     *
-     * @param replica the local copy of the cluster state
-     * @param ownsCluster whether this replica owns a cluster; must be thread-safe
-     */
-    public record SharedState(ClusterStateStore store, ClusterStateReplica replica, Predicate<ClusterId> ownsCluster) {}
+    /** A provider that hangs occupies one worker until its request times out. */
+    private static final int WORKERS = 4;
 
     /** Short enough for records with a TTL of one second. */
     private static final Duration ROTATION_INTERVAL = Duration.ofSeconds(1);
 
+    private final ClusterStateReplica replica;
+    private final EndpointProviders providers;
+    private final InstantSource clock;
+    private final EndpointPublisher.Context context;
+    private final Duration interval;
+    private final Map<Key, EndpointPublisher> publishers = new ConcurrentHashMap<>();
+
+    /** Identifies the publication of one cluster to one provider. */
+    public record Key(ClusterId cluster, String provider) {}
+
+    private PublicationReconciler(
+            ClusterStateReplica replica,
+            EndpointProviders providers,
+            InstantSource clock,
+            EndpointPublisher.Context context) {
+        this.replica = replica;
+        this.providers = providers;
+        this.clock = clock;
+        this.context = context;
+        this.interval =
+                Collections.min(List.of(ROTATION_INTERVAL, context.timings().resyncInterval()));
+    }
+
     /**
-     * Starts publishing.
+     * Returns the controller of publications, which is not started yet. Stopping it leaves the published endpoints
+     * unchanged.
      *
      * @param clock drives the rotation of regions with lower weights
      */
-    public PublicationReconciler(
-            SharedState state,
+    public static Controller<Key> controller(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
             EndpointProviders providers,
             PublicationTimings timings,
-            InstantSource clock,
-            LongSupplier nanoClock,
-            PublicationMetrics metrics) {
-        this.providers = providers;
-        this.clock = clock;
-        this.context = new EndpointPublisher.Context(state.store(), state.ownsCluster(), timings, nanoClock, metrics);
-        state.replica().onChange(this::reconcile);
-        reconcile(state.replica().state());
-        Thread.ofVirtual().name("region-rotation").start(() -> rotate(state.replica()));
-    }
-
-    private void rotate(ClusterStateReplica replica) {
-        try {
-            while (!closing.await(ROTATION_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                reconcile(replica.state());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private synchronized void reconcile(ClusterState state) {
-        if (closed) {
-            return;
-        }
-        Set<PublisherKey> declared = new HashSet<>();
-        state.clusters().forEach((cluster, clusterSnapshot) -> {
-            List<EndpointProvider> declaredProviders = providers.of(clusterSnapshot);
-            Optional<DesiredEndpoints> endpoints =
-                    declaredProviders.isEmpty() ? Optional.empty() : endpoints(state, clusterSnapshot);
-            for (EndpointProvider provider : declaredProviders) {
-                PublisherKey key = new PublisherKey(cluster, provider.name());
-                declared.add(key);
-                EndpointPublisher.Assignment desired =
-                        new EndpointPublisher.Assignment(provider, Optional.empty(), endpoints);
-                EndpointPublisher existing = publishers.get(key);
-                if (existing == null || !existing.update(desired)) {
-                    publishers.put(key, new EndpointPublisher(cluster, desired, context));
-                }
-            }
+            InstantSource clock) {
+        PublicationReconciler reconciler = new PublicationReconciler(
+                replica,
+                providers,
+                clock,
+                new EndpointPublisher.Context(
+                        runtime.store(), timings, runtime.nanoClock(), new PublicationMetrics(runtime.meters())));
+        Controller<Key> controller = runtime.controller(
+                new ControllerOptions(
+                        "publication", WORKERS, timings.leaseDuration(), timings.retryDelay(), timings.maxRetryDelay()),
+                reconciler);
+        replica.onClusterChange(cluster -> {
+            controller.refreshKeys();
+            reconciler.publishers.keySet().stream()
+                    .filter(key -> key.cluster().equals(cluster))
+                    .forEach(controller::wake);
         });
-        publishers
-                .entrySet()
-                .removeIf(entry ->
-                        !declared.contains(entry.getKey()) && !entry.getValue().requestWithdrawal(state.revision()));
+        return controller;
+    }
+
+    /** A publication that is no longer declared remains a key until this replica has withdrawn it. */
+    @Override
+    public Set<Key> keys() {
+        Set<Key> keys = new HashSet<>();
+        replica.state()
+                .clusters()
+                .forEach((cluster, snapshot) ->
+                        providers.of(snapshot).forEach(provider -> keys.add(new Key(cluster, provider.name()))));
+        keys.addAll(publishers.keySet());
+        return keys;
+    }
+
+    @Override
+    public Optional<String> leaseName(Key key) {
+        return Optional.of("publication");
+    }
+
+    @Override
+    public Duration reconcile(Key key, ReconcileContext call) {
+        ClusterState state = replica.state();
+        ClusterState.ClusterSnapshot snapshot = state.clusters().get(key.cluster());
+        Optional<EndpointProvider> declared = Optional.ofNullable(snapshot).stream()
+                .flatMap(known -> providers.of(known).stream())
+                .filter(provider -> provider.name().equals(key.provider()))
+                .findFirst();
+        EndpointPublisher publisher = publishers.get(key);
+        if (snapshot != null && declared.isPresent()) {
+            if (publisher == null) {
+                publisher = new EndpointPublisher(key.cluster(), declared.get(), context);
+                publishers.put(key, publisher);
+                // A change since the state was read has not woken this key, because it had no publisher.
+                call.waker().run();
+            }
+            publisher.declare(declared.get(), endpoints(state, snapshot));
+        } else if (publisher != null) {
+            publisher.undeclare(state.revision());
+        } else {
+            return interval;
+        }
+        if (!publisher.publish(call.failures())) {
+            return call.backOff();
+        }
+        if (publisher.isFinished()) {
+            release(key);
+        }
+        return interval;
+    }
+
+    @Override
+    public void release(Key key) {
+        Optional.ofNullable(publishers.remove(key)).ifPresent(EndpointPublisher::close);
     }
 
     private Optional<DesiredEndpoints> endpoints(ClusterState state, ClusterState.ClusterSnapshot clusterSnapshot) {
@@ -104,13 +141,5 @@ public final class PublicationReconciler implements AutoCloseable {
                 ? DesiredEndpoints.of(clusterSnapshot, state.revision())
                 : DesiredEndpoints.ofNodes(
                         clusterSnapshot, state.revision(), state.off().shares(), clock.instant());
-    }
-
-    /** Stops all publishers and leaves the published endpoints unchanged. */
-    @Override
-    public synchronized void close() {
-        closed = true;
-        closing.countDown();
-        publishers.values().forEach(EndpointPublisher::close);
     }
 }

@@ -8,15 +8,7 @@ import java.time.Duration;
  * @param resyncInterval the interval between reads of the published state when nothing has changed
  * @param retryDelay the delay after the first failure, doubled after each further failure
  * @param maxRetryDelay the maximum retry delay
- * @param ownershipCheckInterval the interval between checks of whether this replica owns the cluster
+ * @param leaseDuration how long nothing is published after the replica that publishes has failed
  */
 public record PublicationTimings(
-        Duration resyncInterval, Duration retryDelay, Duration maxRetryDelay, Duration ownershipCheckInterval) {
-
-    /** Returns the delay after the given number of consecutive failures. */
-    Duration backoff(int failures) {
-        // Cap the exponent to avoid overflow; the maximum delay applies by then.
-        Duration doubled = retryDelay.multipliedBy(1L << Math.min(failures - 1, 20));
-        return doubled.compareTo(maxRetryDelay) > 0 ? maxRetryDelay : doubled;
-    }
-}
+        Duration resyncInterval, Duration retryDelay, Duration maxRetryDelay, Duration leaseDuration) {}

@@ -13,16 +13,16 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Exports failover counts and outage durations from the journal. A failover is counted if it ends while this replica
- * owns the cluster, regardless of which replica ended it. Not thread-safe.
+ * owns the cluster, regardless of which replica ended it. Calls for one cluster must not overlap.
  */
 public final class FailoverMetrics {
 
@@ -34,7 +34,7 @@ public final class FailoverMetrics {
     private final MaintenanceMetrics maintenance;
     private final ReplicationMetrics replication;
     private final ReadinessMetrics readiness;
-    private final Map<ClusterId, TrackedCluster> tracked = new HashMap<>();
+    private final Map<ClusterId, TrackedCluster> tracked = new ConcurrentHashMap<>();
 
     /**
      * The metric state of an owned cluster.
@@ -57,7 +57,12 @@ public final class FailoverMetrics {
         TrackedCluster before = tracked.computeIfAbsent(
                 requirePrimary.cluster(), cluster -> register(cluster, requirePrimary.version()));
         before.epoch().set(requirePrimary.record().fencingToken().epoch());
-        if (requirePrimary.version().isAfter(before.countedRevision())) {
+        // Reading the journal would delay the next step of a failover.
+        boolean restoringWrites = switch (requirePrimary.record().phase()) {
+            case SUSPECTED, FENCING, PROMOTING, REPOINTING, VERIFYING -> true;
+            case STEADY, RECOVERING, BLOCKED -> false;
+        };
+        if (!restoringWrites && requirePrimary.version().isAfter(before.countedRevision())) {
             countEndedFailovers(requirePrimary, before.countedRevision());
             tracked.put(
                     requirePrimary.cluster(),

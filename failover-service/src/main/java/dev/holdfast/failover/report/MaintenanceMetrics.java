@@ -6,17 +6,17 @@ import dev.holdfast.model.topology.ClusterId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Exports the pending node maintenance of the clusters that this replica owns. Not thread-safe. */
+/** Exports the pending node maintenance of owned clusters. Calls for one cluster must not overlap. */
 final class MaintenanceMetrics {
 
     private final MeterRegistry registry;
-    private final Map<ClusterId, TrackedCluster> tracked = new HashMap<>();
+    private final Map<ClusterId, TrackedCluster> tracked = new ConcurrentHashMap<>();
 
     private record TrackedCluster(AtomicReference<ClusterPrimary> latest, List<Gauge> gauges) {}
 

@@ -6,18 +6,18 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Exports the failover readiness of the clusters that this replica owns. Not thread-safe. */
+/** Exports the failover readiness of the clusters that this replica owns. Calls for one cluster must not overlap. */
 final class ReadinessMetrics {
 
     private final MeterRegistry registry;
 
-    private final Map<ClusterId, Exported> clusters = new HashMap<>();
+    private final Map<ClusterId, Exported> clusters = new ConcurrentHashMap<>();
 
     private record Exported(AtomicReference<FailoverReadiness> latest, List<Meter> meters) {}
 

@@ -6,16 +6,17 @@ import dev.holdfast.model.topology.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Exports the replication lag of the clusters that this replica owns. Not thread-safe. */
+/** Exports the replication lag of the clusters that this replica owns. Calls for one cluster must not overlap. */
 final class ReplicationMetrics {
 
     private final MeterRegistry registry;
-    private final Map<ClusterId, MultiGauge> lags = new HashMap<>();
+    private final Map<ClusterId, MultiGauge> lags = new ConcurrentHashMap<>();
+    private final Map<ClusterId, Map<NodeId, Long>> latest = new ConcurrentHashMap<>();
 
     ReplicationMetrics(MeterRegistry registry) {
         this.registry = registry;
@@ -27,8 +28,11 @@ final class ReplicationMetrics {
      * @param bytes the lag of each node; a missing node gets no series
      */
     void updateLag(ClusterState.ClusterSnapshot clusterSnapshot, Map<NodeId, Long> bytes) {
+        ClusterId id = clusterSnapshot.cluster().id();
+        latest.put(id, bytes);
+        // Existing series are kept, because removing a meter takes time proportional to the size of the registry.
         lags.computeIfAbsent(
-                        clusterSnapshot.cluster().id(),
+                        id,
                         cluster -> MultiGauge.builder("holdfast.replication.lag")
                                 .description("Bytes of WAL that a standby has not yet flushed")
                                 .baseUnit("bytes")
@@ -41,12 +45,13 @@ final class ReplicationMetrics {
                                         Tags.of(
                                                 "node", node.id().value(),
                                                 "region", node.region().value()),
-                                        bytes.getOrDefault(node.id(), 0L)))
+                                        () -> latest.getOrDefault(id, Map.of()).getOrDefault(node.id(), 0L)))
                                 .toList(),
-                        true);
+                        false);
     }
 
     void remove(ClusterId cluster) {
+        latest.remove(cluster);
         Optional.ofNullable(lags.remove(cluster)).ifPresent(lag -> lag.register(List.of(), true));
     }
 }

@@ -5,34 +5,27 @@ import dev.holdfast.model.topology.ClusterId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Metrics for this replica's spare decisions and for node shortfalls. Not thread-safe. */
-public final class SpareMetrics {
+/** Metrics for this replica's spare decisions and for node shortfalls. Calls for one cluster must not overlap. */
+final class SpareMetrics {
 
     private final MeterRegistry registry;
-    private final Map<ClusterId, ShortfallGauge> shortfalls = new HashMap<>();
+    private final Map<ClusterId, ShortfallGauge> shortfalls = new ConcurrentHashMap<>();
 
     private record ShortfallGauge(AtomicInteger nodes, Gauge gauge) {}
 
-    public SpareMetrics(MeterRegistry registry) {
+    SpareMetrics(MeterRegistry registry) {
         this.registry = registry;
     }
 
-    /** Removes the gauges of all clusters except the given N+1 clusters. */
-    void retainClusters(Set<ClusterId> clusters) {
-        shortfalls.entrySet().removeIf(entry -> {
-            boolean removed = !clusters.contains(entry.getKey());
-            if (removed) {
-                registry.remove(entry.getValue().gauge());
-            }
-            return removed;
-        });
+    /** Removes the gauge of a cluster that this replica no longer owns. */
+    void remove(ClusterId cluster) {
+        Optional.ofNullable(shortfalls.remove(cluster)).ifPresent(known -> registry.remove(known.gauge()));
     }
 
     void updateShortfall(ClusterId cluster, Optional<ClusterSpares> spares) {

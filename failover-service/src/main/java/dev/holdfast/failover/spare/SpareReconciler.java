@@ -1,9 +1,9 @@
 package dev.holdfast.failover.spare;
 
 import dev.holdfast.failover.hook.HookDispatcher;
-import dev.holdfast.failover.primary.ClusterOwnershipReconciler;
-import dev.holdfast.failover.primary.PrimaryControlLoop;
+import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryTimings;
+import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.failover.webhook.WebhookClient;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.replication.ClusterSpares;
@@ -11,105 +11,116 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
-import dev.holdfast.platform.store.StoreUnavailableException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Activates and releases spares. Every replica reconciles every cluster without a lease: a decision depends only on the
- * store and is repeated within the transaction that stores it, so it takes effect once. Only while webhook calls are
- * pending does a single replica make them and record the results. Not thread-safe.
- */
-public final class SpareReconciler implements PrimaryControlLoop.CompanionReconciler {
+/** Activates and releases the spares of the N+1 clusters that this replica owns. */
+public final class SpareReconciler implements Reconciler<ClusterId> {
 
     private static final Logger log = LoggerFactory.getLogger(SpareReconciler.class);
 
     static final String SERVICE_ACTOR = "failover-service";
 
-    private final ClusterStateStore store;
-    private final ClusterOwnershipReconciler.SharedState shared;
-    private final ClusterOwnershipReconciler.Clients clients;
-    private final PrimaryTimings timings;
-    private final ClusterOwnershipReconciler.ReplicaContext replicaContext;
-    private final SpareMetrics metrics;
-    private final Map<ClusterId, SpareWebhookDriver> drivers = new HashMap<>();
+    private static final int WORKERS = 2;
 
-    public SpareReconciler(
-            ClusterOwnershipReconciler.SharedState shared,
-            ClusterOwnershipReconciler.Clients clients,
+    private final ReconcilerRuntime runtime;
+    private final ClusterStateReplica replica;
+    private final FailoverClients clients;
+    private final PrimaryTimings timings;
+    private final FailoverMetrics failoverMetrics;
+    private final SpareMetrics metrics;
+    private final Map<ClusterId, SpareWebhookDriver> drivers = new ConcurrentHashMap<>();
+
+    private SpareReconciler(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            FailoverClients clients,
             PrimaryTimings timings,
-            ClusterOwnershipReconciler.ReplicaContext replicaContext,
-            SpareMetrics metrics) {
-        this.store = shared.store();
-        this.shared = shared;
+            FailoverMetrics failoverMetrics) {
+        this.runtime = runtime;
+        this.replica = replica;
         this.clients = clients;
         this.timings = timings;
-        this.replicaContext = replicaContext;
-        this.metrics = metrics;
+        this.failoverMetrics = failoverMetrics;
+        this.metrics = new SpareMetrics(runtime.meters());
     }
 
-    private record GlobalState(Instant now, boolean paused) {}
+    /** Returns the controller of spares, which is not started yet. */
+    public static Controller<ClusterId> controller(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            FailoverClients clients,
+            PrimaryTimings timings,
+            FailoverMetrics metrics) {
+        Controller<ClusterId> controller = runtime.controller(
+                timings.controllerOptions("spare", WORKERS),
+                new SpareReconciler(runtime, replica, clients, timings, metrics));
+        replica.onClusterChange(controller::wake);
+        return controller;
+    }
 
-    /**
-     * Reconciles every cluster once.
-     *
-     * @throws StoreUnavailableException if the store is unavailable, in which case nothing is changed
-     */
     @Override
-    public void reconcile(Runnable wake) {
-        Map<ClusterId, ClusterState.ClusterSnapshot> clusters =
-                new HashMap<>(shared.replica().state().clusters());
-        clusters.values().removeIf(clusterSnapshot -> !hasSpares(clusterSnapshot.cluster()));
-        metrics.retainClusters(clusters.keySet());
-        List.copyOf(drivers.keySet()).stream()
-                .filter(cluster -> !clusters.containsKey(cluster))
-                .forEach(this::closeDriver);
-        if (clusters.isEmpty()) {
-            return;
-        }
-        GlobalState globalState = store.read(
-                view -> new GlobalState(view.now(), view.globalPause().isPresent()));
-        clusters.forEach((cluster, clusterSnapshot) -> {
-            metrics.updateShortfall(cluster, clusterSnapshot.spares());
-            try {
-                reconcileCluster(clusterSnapshot, globalState, wake);
-            } catch (StoreUnavailableException e) {
-                throw e;
-            } catch (RuntimeException e) {
-                // A violated invariant stops only this cluster; the others continue.
-                log.error("failed to reconcile the spares of {}", cluster, e);
-            }
-        });
+    public Set<ClusterId> keys() {
+        return replica.state().clusters().values().stream()
+                .map(ClusterState.ClusterSnapshot::cluster)
+                .filter(SpareReconciler::hasSpares)
+                .map(Cluster::id)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<String> leaseName(ClusterId cluster) {
+        return Optional.of("spares-" + cluster);
     }
 
     static boolean hasSpares(Cluster cluster) {
         return cluster.settings().redundancy() == Redundancy.N_PLUS_ONE;
     }
 
-    private void reconcileCluster(
-            ClusterState.ClusterSnapshot clusterSnapshot, GlobalState globalState, Runnable wake) {
-        ClusterId cluster = clusterSnapshot.cluster().id();
-        SpareSnapshot snapshot = SpareSnapshot.of(globalState.now(), clusterSnapshot, globalState.paused());
-        if (!snapshot.hasWork()) {
-            closeDriver(cluster);
+    @Override
+    public Duration reconcile(ClusterId cluster, ReconcileContext context) {
+        ClusterState state = replica.state();
+        ClusterState.ClusterSnapshot cached = state.clusters().get(cluster);
+        if (cached == null || !hasSpares(cached.cluster())) {
+            release(cluster);
+            return timings.tickInterval();
+        }
+        metrics.updateShortfall(cluster, cached.spares());
+        SpareSnapshot snapshot =
+                SpareSnapshot.of(context.now(), cached, state.globalPause().isPresent());
+        if (snapshot.hasWork()) {
+            // A replica that has lost the store must not call the service.
+            snapshot = runtime.store()
+                    .read(view -> SpareSnapshot.of(
+                            view.now(), cached, view.globalPause().isPresent()));
+            drivers.computeIfAbsent(cluster, id -> newDriver(id, context.waker()))
+                    .tick(cached, snapshot, context);
         } else {
-            drivers.computeIfAbsent(cluster, id -> newDriver(id, wake)).tick(clusterSnapshot, snapshot);
+            closeDriver(cluster);
         }
         if (SpareDecider.decide(withResponses(snapshot)).hasChanges()) {
-            store.<List<SpareDecision.Event>>change(change -> change.clusterSnapshot(cluster)
+            context.<List<SpareDecision.Event>>change(change -> change.clusterSnapshot(cluster)
                             .filter(current -> hasSpares(current.cluster()))
                             .map(current -> decideAndStore(change, current))
                             .orElse(List.of()))
                     .forEach(event -> metrics.recordDecision(cluster, event));
         }
+        return timings.tickInterval();
     }
 
     private SpareSnapshot withResponses(SpareSnapshot snapshot) {
@@ -119,35 +130,24 @@ public final class SpareReconciler implements PrimaryControlLoop.CompanionReconc
     }
 
     private SpareWebhookDriver newDriver(ClusterId cluster, Runnable wake) {
-        WebhookClient client = new WebhookClient(
-                cluster, clients.web(), clients.executor(), replicaContext.nanoClock(), (action, done) -> {
-                    replicaContext.metrics().recordWebhookCall(cluster, action.name(), done);
+        WebhookClient client =
+                new WebhookClient(cluster, clients.web(), clients.executor(), runtime.nanoClock(), (action, done) -> {
+                    failoverMetrics.recordWebhookCall(cluster, action.name(), done);
                     wake.run();
                 });
-        return new SpareWebhookDriver(
-                cluster,
-                store,
-                new RenewingLease(
-                        shared.leases(),
-                        "spares-" + cluster,
-                        replicaContext.holder(),
-                        timings.leaseTimeToLive(),
-                        replicaContext.nanoClock()),
-                new SpareWebhookDriver.Clients(
-                        client,
-                        new HookDispatcher(
-                                cluster, clients.web(), clients.executor(), replicaContext.nanoClock(), wake)),
-                replicaContext.metrics());
+        HookDispatcher dispatcher =
+                new HookDispatcher(cluster, clients.web(), clients.executor(), runtime.nanoClock(), wake);
+        return new SpareWebhookDriver(cluster, client, dispatcher, failoverMetrics);
     }
 
     private void closeDriver(ClusterId cluster) {
         Optional.ofNullable(drivers.remove(cluster)).ifPresent(SpareWebhookDriver::close);
     }
 
-    /** Leaves work in progress to the other replicas. */
     @Override
-    public void close() {
-        List.copyOf(drivers.keySet()).forEach(this::closeDriver);
+    public void release(ClusterId cluster) {
+        closeDriver(cluster);
+        metrics.remove(cluster);
     }
 
     private List<SpareDecision.Event> decideAndStore(StateChange change, ClusterState.ClusterSnapshot clusterSnapshot) {

@@ -16,8 +16,7 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeRole;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.RenewingLease;
+import dev.holdfast.platform.reconciler.ReconcileContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,30 +28,19 @@ import java.util.Optional;
 final class SpareWebhookDriver implements AutoCloseable {
 
     private final ClusterId cluster;
-    private final ClusterStateStore store;
-    private final RenewingLease lease;
     private final WebhookClient client;
     private final HookDispatcher dispatcher;
     private final FailoverMetrics metrics;
 
-    /** The clients for the managed service and for failover hooks. */
-    record Clients(WebhookClient service, HookDispatcher dispatcher) {}
-
-    SpareWebhookDriver(
-            ClusterId cluster, ClusterStateStore store, RenewingLease lease, Clients clients, FailoverMetrics metrics) {
+    SpareWebhookDriver(ClusterId cluster, WebhookClient client, HookDispatcher dispatcher, FailoverMetrics metrics) {
         this.cluster = cluster;
-        this.store = store;
-        this.lease = lease;
-        this.client = clients.service();
-        this.dispatcher = clients.dispatcher();
+        this.client = client;
+        this.dispatcher = dispatcher;
         this.metrics = metrics;
     }
 
     /** Starts the pending work without waiting for it. Propagates store exceptions. */
-    void tick(ClusterState.ClusterSnapshot clusterSnapshot, SpareSnapshot snapshot) {
-        if (lease.current().isEmpty()) {
-            return;
-        }
+    void tick(ClusterState.ClusterSnapshot clusterSnapshot, SpareSnapshot snapshot, ReconcileContext context) {
         client.updateNodes(clusterSnapshot.nodes());
         Optional<WebhookSettings> settings = snapshot.service().webhook();
         settings.ifPresent(webhook -> snapshot.pendingRequests()
@@ -60,7 +48,9 @@ final class SpareWebhookDriver implements AutoCloseable {
                         .filter(node -> node.id().equals(request.node()))
                         .forEach(node -> send(request, node, snapshot, webhook))));
         FailoverPolicy policy = settings.map(WebhookSettings::failover).orElse(FailoverPolicy.DEFAULT);
-        dispatcher.dispatch(snapshot.stored().pendingWork().hooks(), policy).forEach(this::recordHookResult);
+        dispatcher
+                .dispatch(snapshot.stored().pendingWork().hooks(), policy)
+                .forEach(result -> recordHookResult(result, context));
     }
 
     private void send(PendingRequest request, Node node, SpareSnapshot snapshot, WebhookSettings webhook) {
@@ -91,8 +81,8 @@ final class SpareWebhookDriver implements AutoCloseable {
     }
 
     /** Stores the result of a hook run, unless it is already stored. */
-    private void recordHookResult(HookResult result) {
-        boolean isFirst = store.change(change -> change.spares(cluster)
+    private void recordHookResult(HookResult result, ReconcileContext context) {
+        boolean isFirst = context.change(change -> change.spares(cluster)
                 .filter(current -> current.pendingWork().hooks().stream()
                         .map(HookRun::key)
                         .anyMatch(result.run().key()::equals))
@@ -118,13 +108,9 @@ final class SpareWebhookDriver implements AutoCloseable {
         return responses;
     }
 
-    /**
-     * Lets in-flight calls finish and releases the lease, so that another replica can take over immediately. Propagates
-     * store exceptions.
-     */
+    /** Lets in-flight calls finish. */
     @Override
     public void close() {
         dispatcher.close();
-        lease.release();
     }
 }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -186,6 +187,42 @@ class AgentStatusPollerTest {
             assertThat(unreachable.laterPolls.await(10, TimeUnit.SECONDS)).isTrue();
 
             assertThat(isOverdue(poller)).isTrue();
+        }
+    }
+
+    @Test
+    void idleAgentCountsAsNotPolledUntilItRespondsAgain() throws InterruptedException {
+        CountDownLatch held = new CountDownLatch(1);
+        CountDownLatch ended = new CountDownLatch(1);
+        Semaphore changes = new Semaphore(0);
+        AgentApi agent = new UnreachableAgent() {
+            @Override
+            public AgentReport state(
+                    Optional<Long> epoch, Optional<PostgresState> known, Optional<Integer> holdMillis) {
+                if (holdMillis.orElseThrow() > 1_000) {
+                    held.countDown();
+                    await(ended);
+                }
+                return report("one", 1, Duration.ofSeconds(1), PostgresState.RUNNING);
+            }
+        };
+        Map<NodeId, Endpoint> agents = Map.of(NODE, new Endpoint("127.0.0.1", 9401));
+        try (AgentStatusPoller poller =
+                new AgentStatusPoller(CLUSTER, address -> agent, Duration.ofMillis(20), clock::get, changes::release)) {
+            poller.track(agents, 1);
+            assertThat(changes.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
+
+            poller.idleFor(Duration.ofSeconds(5));
+            assertThat(held.await(10, TimeUnit.SECONDS)).isTrue();
+            clock.addAndGet(Duration.ofSeconds(3).toNanos());
+            assertThat(poller.hasPolledAllNodes()).isFalse();
+
+            poller.track(agents, 1);
+            assertThat(changes.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(poller.hasPolledAllNodes()).isTrue();
+            assertThat(isOverdue(poller)).isFalse();
+        } finally {
+            ended.countDown();
         }
     }
 

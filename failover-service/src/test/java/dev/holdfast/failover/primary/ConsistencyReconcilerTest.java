@@ -9,17 +9,14 @@ import dev.holdfast.failover.consistency.ConsistencyCheckResult.Outcome;
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.consistency.MemberState;
 import dev.holdfast.failover.promotion.AgentReport.Role;
-import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.replication.ConsistencyCheck;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.ClusterStateReplica;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,20 +58,9 @@ class ConsistencyReconcilerTest {
         running.clear();
     }
 
-    private void startReplica(String name, AgentClientFactory factory) {
-        ClusterStateReplica cache = new ClusterStateReplica(
-                clusters.store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        PrimaryControlLoop loop = new PrimaryControlLoop(
-                new ClusterOwnershipReconciler.SharedState(clusters.store, clusters.store, cache),
-                new ClusterOwnershipReconciler.Clients(factory, clusters.web, executor),
-                new PrimaryTimings(Duration.ofMillis(20), Duration.ofMillis(500), Duration.ofMillis(20)),
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        name, System::nanoTime, new FailoverMetrics(registry, clusters.store)),
-                Thread.ofPlatform().factory());
-        cache.start();
-        loop.start();
-        running.add(loop);
-        running.add(cache);
+    private void startReplica(AgentClientFactory factory) {
+        ControllerReplica replica = ControllerReplica.start(clusters, factory, executor, registry);
+        running.add(replica);
     }
 
     private void failPrimary() {
@@ -93,7 +79,7 @@ class ConsistencyReconcilerTest {
     @Test
     void journalsNodeStatesAndDifferingResultsAfterFailover() {
         clusters.declareChecks(DB, List.of(new ConsistencyCheck("total", "shop", "SELECT 1")));
-        startReplica("one", clusters.agentClients);
+        startReplica(clusters.agentClients);
         clusters.agent(C).checkResult = "9";
 
         failPrimary();
@@ -129,7 +115,7 @@ class ConsistencyReconcilerTest {
     @Test
     void journalsFindingsBeforeFailoverCompletes() {
         clusters.declareChecks(DB, List.of(new ConsistencyCheck("total", "shop", "SELECT 1")));
-        startReplica("one", clusters.agentClients);
+        startReplica(clusters.agentClients);
 
         failPrimary();
         clusters.await(DB, () -> clusters.eventTypes(DB).contains(EventType.FAILOVER_COMPLETED));
@@ -142,13 +128,13 @@ class ConsistencyReconcilerTest {
     @Test
     void anotherReplicaRunsUnfinishedCheckExactlyOnce() throws Exception {
         clusters.declareChecks(DB, List.of(new ConsistencyCheck("total", "shop", "SELECT 1")));
-        startReplica("one", new HangingClientFactory());
+        startReplica(new HangingClientFactory());
         failPrimary();
         clusters.await(DB, () -> clusters.epoch(DB) > 1 && clusters.phase(DB) == FailoverPhase.STEADY);
         stopReplicas();
         assertThat(consistencyEvents()).isEmpty();
 
-        startReplica("two", clusters.agentClients);
+        startReplica(clusters.agentClients);
         clusters.await(DB, () -> !consistencyEvents().isEmpty());
         assertThat(consistencyEvents().getFirst().entry().type()).isEqualTo(EventType.CONSISTENCY_CHECKED);
         assertThat(ConsistencyFindings.of(consistencyEvents().getFirst().entry().evidence())
@@ -157,7 +143,7 @@ class ConsistencyReconcilerTest {
                 .containsExactly(Outcome.SAME);
         stopReplicas();
 
-        startReplica("three", clusters.agentClients);
+        startReplica(clusters.agentClients);
         clusters.agent(A).reconnect();
         clusters.setVerdict(DB, A, HealthStatus.HEALTHY);
         clusters.await(DB, () -> clusters.isFullyRecovered(DB));

@@ -11,6 +11,8 @@ import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -70,8 +72,11 @@ abstract class FailoverApiTestBase {
         return CLUSTERS.agentClients;
     }
 
-    @MockitoBean
-    private PrimaryControlLoop loop;
+    @MockitoBean(name = "primaryReconciler")
+    private Controller<ClusterId> primaries;
+
+    @MockitoBean(name = "spareReconciler")
+    private Controller<ClusterId> spares;
 
     @Autowired
     MockMvc mvc;
@@ -79,7 +84,7 @@ abstract class FailoverApiTestBase {
     @Autowired
     private ClusterStateReplica replica;
 
-    private ClusterOwnershipReconciler reconciler;
+    private Controller<ClusterId> reconciler;
     ClusterId db;
 
     @DynamicPropertySource
@@ -97,18 +102,18 @@ abstract class FailoverApiTestBase {
     @BeforeEach
     void declareCluster() {
         db = CLUSTERS.declare("db" + CLUSTER_COUNTER.incrementAndGet());
-        reconciler = new ClusterOwnershipReconciler(
-                new ClusterOwnershipReconciler.SharedState(CLUSTERS.store, CLUSTERS.store, replica),
-                new ClusterOwnershipReconciler.Clients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        reconciler = PrimaryReconciler.controller(
+                new ReconcilerRuntime(CLUSTERS.store, CLUSTERS.store, "test", System::nanoTime, registry),
+                replica,
+                new FailoverClients(CLUSTERS.agentClients, CLUSTERS.web, Runnable::run),
                 new PrimaryTimings(Duration.ofMillis(20), Duration.ofSeconds(5), Duration.ofMillis(20)),
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        "test", System::nanoTime, new FailoverMetrics(new SimpleMeterRegistry(), CLUSTERS.store)),
-                () -> {});
+                new FailoverMetrics(registry, CLUSTERS.store));
     }
 
     @AfterEach
     void deleteCluster() {
-        reconciler.releaseAll();
+        reconciler.stop();
         CLUSTERS.delete(db);
     }
 
@@ -127,7 +132,7 @@ abstract class FailoverApiTestBase {
 
     void reconcileUntil(BooleanSupplier condition) {
         CLUSTERS.await(db, () -> {
-            reconciler.reconcile();
+            reconciler.runOnce();
             return condition.getAsBoolean();
         });
     }

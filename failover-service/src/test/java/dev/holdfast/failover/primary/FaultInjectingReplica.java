@@ -4,12 +4,17 @@ import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.store.StoreUnavailableException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.sql.SQLTransientConnectionException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -27,12 +32,11 @@ final class FaultInjectingReplica implements AutoCloseable {
     private static final Set<String> STEPS = Set.of("change", "execute");
 
     private final AtomicInteger boundaries = new AtomicInteger();
-    private final ExecutorService executor = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().uncaughtExceptionHandler((thread, error) -> {}).factory());
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final FakeClusters clusters;
     private final SimulatedStoreRestart restart;
     private final ClusterStateReplica cache;
-    private final PrimaryControlLoop loop;
+    private final Controller<ClusterId> controller;
     private volatile int faultBoundary = Integer.MAX_VALUE;
     private volatile Fault fault = Fault.CRASH;
     private volatile boolean crashed;
@@ -42,11 +46,6 @@ final class FaultInjectingReplica implements AutoCloseable {
     enum Fault {
         CRASH,
         STORE_RESTART
-    }
-
-    /** Thrown by every call after the simulated crash. */
-    private static final class SimulatedCrash extends Error {
-        private static final long serialVersionUID = 1;
     }
 
     /**
@@ -65,19 +64,16 @@ final class FaultInjectingReplica implements AutoCloseable {
                 withFaultInjection(ClusterStateStore.class, restart.wrap(ClusterStateStore.class, clusters.store));
         AgentClientFactory factory =
                 address -> withFaultInjection(AgentApi.class, clusters.agentClients.clientFor(address));
-        loop = new PrimaryControlLoop(
-                new ClusterOwnershipReconciler.SharedState(
-                        store, withFaultInjection(Leases.class, restart.wrap(Leases.class, clusters.store)), cache),
-                new ClusterOwnershipReconciler.Clients(factory, clusters.web, executor),
+        Leases leases = withFaultInjection(Leases.class, restart.wrap(Leases.class, clusters.store));
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        controller = PrimaryReconciler.controller(
+                new ReconcilerRuntime(store, leases, name, System::nanoTime, registry),
+                cache,
+                new FailoverClients(factory, clusters.web, executor),
                 timings,
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        name, System::nanoTime, new FailoverMetrics(new SimpleMeterRegistry(), clusters.store)),
-                Thread.ofPlatform()
-                        .uncaughtExceptionHandler((thread, error) -> {})
-                        .factory(),
-                wake -> {});
+                new FailoverMetrics(registry, clusters.store));
         cache.start();
-        loop.start();
+        controller.start();
     }
 
     /** Resets the boundary count and injects the fault at the given boundary, counting from 1. */
@@ -100,10 +96,10 @@ final class FaultInjectingReplica implements AutoCloseable {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     boolean step = STEPS.contains(method.getName());
-                    passBoundary(step);
+                    passBoundary(step, type == AgentApi.class);
                     try {
                         Object result = method.invoke(delegate, arguments);
-                        passBoundary(step);
+                        passBoundary(step, type == AgentApi.class);
                         return result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
@@ -111,7 +107,7 @@ final class FaultInjectingReplica implements AutoCloseable {
                 }));
     }
 
-    private void passBoundary(boolean step) {
+    private void passBoundary(boolean step, boolean agent) {
         if (step && boundaries.incrementAndGet() == faultBoundary) {
             faultInjectedAt = Optional.of(clusters.now());
             switch (fault) {
@@ -119,18 +115,18 @@ final class FaultInjectingReplica implements AutoCloseable {
                 case STORE_RESTART -> restart.begin();
             }
         }
+        // A crashed replica reaches neither the agents nor the store.
         if (crashed) {
-            if (Thread.currentThread().getName().startsWith("agent-poller")) {
-                throw new ResourceAccessException("the replica has crashed");
-            }
-            throw new SimulatedCrash();
+            throw agent
+                    ? new ResourceAccessException("the replica has crashed")
+                    : new StoreUnavailableException("the replica has crashed", new SQLTransientConnectionException());
         }
     }
 
     @Override
     public void close() {
         crashed = true;
-        loop.close();
+        controller.stop();
         cache.close();
         executor.close();
     }

@@ -6,7 +6,6 @@ import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.hook.HookServer;
 import dev.holdfast.failover.promotion.OperatorRequest;
-import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
@@ -16,10 +15,8 @@ import dev.holdfast.model.replication.FailoverHook.OnFailure;
 import dev.holdfast.model.replication.FailoverHook.When;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.HookRuns;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.ClusterStateReplica;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,22 +65,11 @@ class HookReconcilerTest {
         clusters.setHooks(DB, List.of(hooks));
     }
 
-    private PrimaryControlLoop startReplica() {
-        ClusterStateReplica cache = new ClusterStateReplica(
-                clusters.store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        PrimaryControlLoop loop = new PrimaryControlLoop(
-                new ClusterOwnershipReconciler.SharedState(clusters.store, clusters.store, cache),
-                new ClusterOwnershipReconciler.Clients(clusters.agentClients, clusters.web, executor),
-                new PrimaryTimings(Duration.ofMillis(20), Duration.ofMillis(500), Duration.ofMillis(20)),
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        "replica-" + running.size(), System::nanoTime, new FailoverMetrics(registry, clusters.store)),
-                Thread.ofPlatform().factory());
-        cache.start();
-        loop.start();
-        running.add(loop);
-        running.add(cache);
+    private ControllerReplica startReplica() {
+        ControllerReplica replica = ControllerReplica.start(clusters, clusters.agentClients, executor, registry);
+        running.add(replica);
         clusters.await(DB, () -> clusters.isFullyRecovered(DB));
-        return loop;
+        return replica;
     }
 
     private void switchOver() {
@@ -269,7 +255,7 @@ class HookReconcilerTest {
     void anotherReplicaCallsPendingHook() throws Exception {
         CountDownLatch hookCalled = new CountDownLatch(1);
         declare(hook("tell", When.AFTER, OnFailure.CONTINUE));
-        PrimaryControlLoop first = startReplica();
+        ControllerReplica first = startReplica();
         long epoch = clusters.epoch(DB);
         server.respondWith(call -> {
             hookCalled.countDown();

@@ -10,12 +10,19 @@ import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.Lease;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,18 +36,19 @@ class PrimaryLeaseRenewalTest {
     private final FakeClusters clusters = new FakeClusters();
     private final AgentStatusPoller poller =
             new AgentStatusPoller(DB, clusters.agentClients, Duration.ofMillis(20), System::nanoTime, () -> {});
-    private final PrimaryReconciler reconciler = new PrimaryReconciler(
+    private final PrimarySupervisor reconciler = new PrimarySupervisor(
             DB,
             clusters.store,
             new PostgresDriver(
                     poller,
                     new AgentCommandDispatcher(DB, clusters.agentClients, poller, Runnable::run, System::nanoTime)),
-            new PrimaryReconciler.BackgroundTasks(
+            new PrimarySupervisor.BackgroundTasks(
                     new HookDispatcher(DB, clusters.web, Runnable::run, System::nanoTime, () -> {}),
-                    new ConsistencyChecker(DB, clusters.agentClients, Runnable::run, Duration.ZERO, () -> {})),
+                    new ConsistencyChecker(DB, clusters.agentClients, Runnable::run, Duration.ZERO, () -> {}),
+                    new DeferrableWork()),
             new FailoverMetrics(new SimpleMeterRegistry(), clusters.store));
-    private final Lease clusterLease =
-            clusters.store.acquire("primary-db", "test", Duration.ofMinutes(1)).orElseThrow();
+
+    private Runnable beforeReconciling = () -> {};
 
     PrimaryLeaseRenewalTest() {
         clusters.declare(DB.value());
@@ -56,7 +64,7 @@ class PrimaryLeaseRenewalTest {
     @Test
     void pausedReplicaGrantsNoLeaseAfterEpochChanges() {
         clusters.await(DB, this::reconcileAndCheckStable);
-        PrimaryReconciler.ObservedState observed = observe();
+        ClusterState observed = observe();
         assertThat(renewsLease(observed)).isTrue();
 
         assertThat(clusters.request(
@@ -68,21 +76,49 @@ class PrimaryLeaseRenewalTest {
         assertThat(renewsLease(observed)).isFalse();
     }
 
-    private boolean renewsLease(PrimaryReconciler.ObservedState observed) {
+    @Test
+    void replicaThatLostTheStoreGrantsNoLease() {
+        clusters.await(DB, this::reconcileAndCheckStable);
+        ClusterState observed = observe();
+        assertThat(renewsLease(observed)).isTrue();
+
+        beforeReconciling = clusters.store::startOutage;
+
+        assertThat(renewsLease(observed)).isFalse();
+    }
+
+    @Test
+    void idleClusterNeedsNoStoreAccess() {
+        clusters.await(DB, this::reconcileAndCheckStable);
+        ClusterState observed = observe();
+        clusters.await(
+                DB,
+                () -> Optional.ofNullable(poller.reports().get(A))
+                        .flatMap(report -> report.exposure().leaseRemaining())
+                        .filter(Duration::isPositive)
+                        .isPresent());
+        reconcile(observed);
+
+        beforeReconciling = clusters.store::startOutage;
+
+        assertThat(reconcile(observed)).isEqualTo("success");
+    }
+
+    private boolean renewsLease(ClusterState observed) {
         clusters.agent(A).lease = EXPIRED;
         clusters.await(
                 DB,
                 () -> Optional.ofNullable(poller.reports().get(A))
                         .filter(report -> report.exposure().leaseRemaining().equals(EXPIRED))
                         .isPresent());
-        reconciler.reconcile(observed, clusterLease);
+        reconcile(observed);
         return !clusters.agent(A).lease.equals(EXPIRED);
     }
 
     /** Reconciles once, and returns whether nothing had to change. */
     private boolean reconcileAndCheckStable() {
         Optional<ClusterPrimary> before = clusters.findPrimary(DB);
-        reconciler.reconcile(observe(), clusterLease);
+        reconcile(observe());
         return before.filter(requirePrimary ->
                                 requirePrimary.record().primaryState().reliesOnLease())
                         .isPresent()
@@ -90,8 +126,40 @@ class PrimaryLeaseRenewalTest {
                 && clusters.agent(DB, "b").isFollowing(clusters.agent(A));
     }
 
-    private PrimaryReconciler.ObservedState observe() {
-        return clusters.store.read(view -> new PrimaryReconciler.ObservedState(
-                view.now(), Optional.empty(), view.clusterSnapshot(DB).orElseThrow(), view.primary(DB)));
+    private ClusterState observe() {
+        return clusters.store.read(ClusterStateReplica::readAll);
+    }
+
+    /** Reconciles once, with the given state as the cache, and returns the outcome. */
+    private String reconcile(ClusterState cache) {
+        Reconciler<ClusterId> once = new Reconciler<>() {
+            @Override
+            public Set<ClusterId> keys() {
+                return Set.of(DB);
+            }
+
+            @Override
+            public Optional<String> leaseName(ClusterId key) {
+                return Optional.of("primary-db");
+            }
+
+            @Override
+            public Duration reconcile(ClusterId key, ReconcileContext context) {
+                beforeReconciling.run();
+                reconciler.reconcile(
+                        cache, Objects.requireNonNull(cache.clusters().get(key)), context);
+                return Duration.ZERO;
+            }
+        };
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        new ReconcilerRuntime(clusters.store, clusters.store, "test", System::nanoTime, registry)
+                .controller(new ControllerOptions("test", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)), once)
+                .runOnce();
+        String outcome = Objects.requireNonNull(registry.get("holdfast.controller.reconciliations")
+                .timer()
+                .getId()
+                .getTag("outcome"));
+        assertThat(outcome).isNotEqualTo("error");
+        return outcome;
     }
 }

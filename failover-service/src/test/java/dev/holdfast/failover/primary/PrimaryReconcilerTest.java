@@ -3,11 +3,12 @@ package dev.holdfast.failover.primary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.promotion.OperatorRequest;
-import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
@@ -17,11 +18,10 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -45,8 +46,6 @@ class PrimaryReconcilerTest {
     private static final NodeId A = FakeClusters.node(DB, "a");
     private static final NodeId B = FakeClusters.node(DB, "b");
     private static final NodeId C = FakeClusters.node(DB, "c");
-    private static final PrimaryTimings TIMINGS =
-            new PrimaryTimings(Duration.ofMillis(20), Duration.ofMillis(500), Duration.ofMillis(20));
 
     private final FakeClusters fakes = new FakeClusters();
     private final InMemoryClusterStateStore store = fakes.store;
@@ -197,11 +196,11 @@ class PrimaryReconcilerTest {
     @Test
     void rebalancesClustersToNewReplica() {
         List<ClusterId> clusters = List.of(DB, fakes.declare("db2"), fakes.declare("db3"), fakes.declare("db4"));
-        PrimaryControlLoop first = startReplica();
+        ControllerReplica first = startReplica();
         clusters.forEach(cluster -> fakes.await(cluster, () -> fakes.isFullyRecovered(cluster)));
         assertThat(clusters).allMatch(first::owns);
 
-        PrimaryControlLoop second = startReplica();
+        ControllerReplica second = startReplica();
 
         await(() -> clusters.stream().filter(first::owns).count() == 2
                 && clusters.stream().filter(second::owns).count() == 2);
@@ -209,7 +208,7 @@ class PrimaryReconcilerTest {
 
     @Test
     void anotherReplicaContinuesFailover() throws Exception {
-        PrimaryControlLoop first = startReplica();
+        ControllerReplica first = startReplica();
         awaitSteady();
         // No candidate can be promoted while commands are lost, so the failover stays unfinished.
         agent(A).crash();
@@ -288,7 +287,7 @@ class PrimaryReconcilerTest {
 
     @Test
     void currentOwnerStartsScheduledSwitchoverWhenDue() throws Exception {
-        PrimaryControlLoop first = startReplica();
+        ControllerReplica first = startReplica();
         awaitSteady();
         schedule(Duration.ofHours(3), Optional.of(C));
         first.close();
@@ -327,7 +326,7 @@ class PrimaryReconcilerTest {
 
     @Test
     void skipsMissedScheduledSwitchover() throws Exception {
-        PrimaryControlLoop first = startReplica();
+        ControllerReplica first = startReplica();
         awaitSteady();
         schedule(Duration.ofHours(1), Optional.empty());
         first.close();
@@ -392,6 +391,41 @@ class PrimaryReconcilerTest {
         assertThat(epoch()).isEqualTo(1);
     }
 
+    @Test
+    void idleFleetIsPolledLessOftenAndStillFailsOver() {
+        List<ClusterId> clusters = new ArrayList<>(List.of(DB));
+        while (clusters.size() <= PrimaryReconciler.FULL_RATE_CLUSTERS) {
+            clusters.add(fakes.declare("db" + clusters.size()));
+        }
+        AtomicInteger idlePolls = new AtomicInteger();
+        AgentClientFactory agents = new AgentClientFactory() {
+            @Override
+            public AgentApi clientFor(Endpoint address) {
+                return fakes.agentClients.clientFor(address);
+            }
+
+            @Override
+            public AgentApi clientFor(Endpoint address, Duration timeout) {
+                idlePolls.addAndGet(address.host().equals(A.value()) ? 1 : 0);
+                return clientFor(address);
+            }
+        };
+        running.add(ControllerReplica.start(
+                fakes,
+                agents,
+                executor,
+                registry,
+                new PrimaryTimings(Duration.ofMillis(200), Duration.ofSeconds(10), Duration.ofMillis(250))));
+        clusters.forEach(cluster -> fakes.await(cluster, () -> fakes.isFullyRecovered(cluster)));
+        await(() -> idlePolls.get() > 1);
+
+        agent(A).crash();
+        setVerdict(A, HealthStatus.UNHEALTHY);
+
+        await(() -> primary().record().phase() == FailoverPhase.STEADY && epoch() > 1);
+        assertThat(primary().record().primaryState().primary()).isIn(B, C);
+    }
+
     private void schedule(Duration delay, Optional<NodeId> target) {
         SwitchoverRequest request =
                 new SwitchoverRequest(target, Optional.of(fakes.now().plus(delay)), Optional.empty(), Optional.empty());
@@ -419,21 +453,10 @@ class PrimaryReconcilerTest {
                 .hasMessageContaining("does not exist");
     }
 
-    private PrimaryControlLoop startReplica() {
-        ClusterStateReplica cache = new ClusterStateReplica(
-                store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        PrimaryControlLoop loop = new PrimaryControlLoop(
-                new ClusterOwnershipReconciler.SharedState(store, store, cache),
-                new ClusterOwnershipReconciler.Clients(fakes.agentClients, fakes.web, executor),
-                TIMINGS,
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        "replica-" + running.size(), System::nanoTime, new FailoverMetrics(registry, store)),
-                Thread.ofPlatform().factory());
-        cache.start();
-        loop.start();
-        running.add(loop);
-        running.add(cache);
-        return loop;
+    private ControllerReplica startReplica() {
+        ControllerReplica replica = ControllerReplica.start(fakes, fakes.agentClients, executor, registry);
+        running.add(replica);
+        return replica;
     }
 
     private FailoverCommands.Outcome request(LongFunction<OperatorRequest> request) {

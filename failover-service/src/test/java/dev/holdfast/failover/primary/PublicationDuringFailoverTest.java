@@ -3,17 +3,14 @@ package dev.holdfast.failover.primary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.publication.FakeEndpointProvider;
-import dev.holdfast.failover.publication.PublicationMetrics;
 import dev.holdfast.failover.publication.PublicationReconciler;
 import dev.holdfast.failover.publication.PublicationTimings;
-import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.reconciler.Controller;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,28 +36,18 @@ class PublicationDuringFailoverTest {
     @BeforeEach
     void start() {
         clusters.declare(DB.value());
-        ClusterStateReplica cache = new ClusterStateReplica(
-                clusters.store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        PrimaryControlLoop primaries = new PrimaryControlLoop(
-                new ClusterOwnershipReconciler.SharedState(clusters.store, clusters.store, cache),
-                new ClusterOwnershipReconciler.Clients(clusters.agentClients, clusters.web, executor),
-                new PrimaryTimings(Duration.ofMillis(20), Duration.ofMillis(500), Duration.ofMillis(20)),
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        "replica", System::nanoTime, new FailoverMetrics(registry, clusters.store)),
-                Thread.ofPlatform().factory(),
-                wake -> {});
-        PublicationReconciler publication = new PublicationReconciler(
-                new PublicationReconciler.SharedState(clusters.store, cache, primaries::owns),
-                clusterSnapshot -> List.of(provider),
+        ControllerReplica replica =
+                ControllerReplica.start(clusters, clusters.agentClients, executor, new SimpleMeterRegistry());
+        Controller<PublicationReconciler.Key> publication = PublicationReconciler.controller(
+                replica.runtime(),
+                replica.cache(),
+                _ -> List.of(provider),
                 new PublicationTimings(
-                        Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofMillis(20)),
-                InstantSource.system(),
-                System::nanoTime,
-                new PublicationMetrics(registry));
-        cache.start();
-        primaries.start();
-        running.addAll(List.of(publication, primaries, cache));
+                        Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofSeconds(2)),
+                InstantSource.system());
+        publication.start();
+        running.add(publication::stop);
+        running.add(replica);
         clusters.await(DB, () -> clusters.isFullyRecovered(DB) && provider.hasPrimary(A.value()));
     }
 

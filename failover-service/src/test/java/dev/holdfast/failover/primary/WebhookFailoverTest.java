@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.failover.agent.ClusterAgentClient;
 import dev.holdfast.failover.hook.HookServer;
 import dev.holdfast.failover.promotion.OperatorRequest;
-import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
@@ -13,10 +12,8 @@ import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.WebhookSettings;
-import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.platform.store.ClusterStateReplica;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,23 +76,11 @@ class WebhookFailoverTest {
         assertThat(service.violations()).isEmpty();
     }
 
-    private PrimaryControlLoop startReplica() {
-        ClusterStateReplica cache = new ClusterStateReplica(
-                clusters.store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        PrimaryControlLoop loop = new PrimaryControlLoop(
-                new ClusterOwnershipReconciler.SharedState(clusters.store, clusters.store, cache),
-                new ClusterOwnershipReconciler.Clients(clusters.agentClients, clusters.web, executor),
-                new PrimaryTimings(Duration.ofMillis(20), Duration.ofMillis(500), Duration.ofMillis(20)),
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        "replica-" + running.size(),
-                        System::nanoTime,
-                        new FailoverMetrics(new SimpleMeterRegistry(), clusters.store)),
-                Thread.ofPlatform().factory());
-        cache.start();
-        loop.start();
-        running.add(loop);
-        running.add(cache);
-        return loop;
+    private ControllerReplica startReplica() {
+        ControllerReplica replica =
+                ControllerReplica.start(clusters, clusters.agentClients, executor, new SimpleMeterRegistry());
+        running.add(replica);
+        return replica;
     }
 
     private void awaitSteady(NodeId primary) {
@@ -217,7 +202,7 @@ class WebhookFailoverTest {
 
     @Test
     void anotherReplicaContinuesFromEachPhase() throws Exception {
-        PrimaryControlLoop one = startReplica();
+        ControllerReplica one = startReplica();
         awaitSteady(A);
         service.stubStatus("/promote", 503);
         service.crash(A.value());
@@ -227,7 +212,7 @@ class WebhookFailoverTest {
 
         service.stubStatus("/promote", null);
         service.stubStatus("/verify", 503);
-        PrimaryControlLoop two = startReplica();
+        ControllerReplica two = startReplica();
         clusters.await(MAIL, () -> clusters.phase(MAIL) == FailoverPhase.VERIFYING);
         two.close();
 

@@ -9,6 +9,8 @@ import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
@@ -45,14 +47,13 @@ class PublicationReconcilerTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final ClusterStateReplica replica = new ClusterStateReplica(
             store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-    private final PublicationReconciler reconciler = new PublicationReconciler(
-            new PublicationReconciler.SharedState(failingStore, replica, any -> true),
+    private final Controller<PublicationReconciler.Key> reconciler = PublicationReconciler.controller(
+            new ReconcilerRuntime(failingStore, store, "test", System::nanoTime, registry),
+            replica,
             clusterSnapshot -> List.of(provider),
             new PublicationTimings(
-                    Duration.ofMillis(100), Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofMillis(10)),
-            InstantSource.system(),
-            System::nanoTime,
-            new PublicationMetrics(registry));
+                    Duration.ofMillis(100), Duration.ofMillis(10), Duration.ofMillis(50), Duration.ofSeconds(10)),
+            InstantSource.system());
 
     /** Behaves like PostgreSQL after a privilege was revoked: it is reachable, but every call fails. */
     private static final class FailingStore implements ClusterStateStore {
@@ -102,11 +103,12 @@ class PublicationReconcilerTest {
     @BeforeEach
     void start() {
         replica.start();
+        reconciler.start();
     }
 
     @AfterEach
     void stop() {
-        reconciler.close();
+        reconciler.stop();
         replica.close();
     }
 
@@ -126,12 +128,11 @@ class PublicationReconcilerTest {
     }
 
     @Test
-    void replacesPublisherTerminatedByErrorOnNextChange() {
+    void continuesPublishingAfterError() {
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
         await(() -> provider.hasPrimary("10.0.0.1"));
         provider.failOnceWith(new NoClassDefFoundError("injected by the test"));
-        await(() -> provider.hasFailed()
-                && registry.find("holdfast.publication.behind").gauge() == null);
+        await(provider::hasFailed);
 
         cluster.setPrimary(2, 2, FailoverPhase.STEADY);
         await(() -> provider.hasPrimary("10.0.0.2"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.failover.client.HookClientFactory;
-import dev.holdfast.failover.primary.ClusterOwnershipReconciler;
+import dev.holdfast.failover.primary.FailoverClients;
 import dev.holdfast.failover.primary.PrimaryTimings;
 import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.StoreFixtures;
@@ -22,11 +22,11 @@ import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.SpareSettings;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,32 +45,19 @@ final class SpareFixtures {
 
     private SpareFixtures() {}
 
-    static SpareReconciler reconciler(
-            InMemoryClusterStateStore store, ClusterStateReplica replica, MeterRegistry registry) {
-        return reconciler(
-                new ClusterOwnershipReconciler.SharedState(store, store, replica),
-                HOOK_CLIENTS,
-                new ClusterOwnershipReconciler.ReplicaContext(
-                        "test", System::nanoTime, new FailoverMetrics(registry, store)),
-                registry);
-    }
-
-    static SpareReconciler reconciler(
-            ClusterOwnershipReconciler.SharedState shared,
-            HookClientFactory clients,
-            ClusterOwnershipReconciler.ReplicaContext replicaContext,
-            MeterRegistry registry) {
-        return new SpareReconciler(
-                shared,
-                new ClusterOwnershipReconciler.Clients(
+    static Controller<ClusterId> controller(
+            ReconcilerRuntime runtime, ClusterStateReplica replica, HookClientFactory clients) {
+        return SpareReconciler.controller(
+                runtime,
+                replica,
+                new FailoverClients(
                         address -> {
                             throw new IllegalStateException("spares have no agents");
                         },
                         clients,
                         Runnable::run),
                 TIMINGS,
-                replicaContext,
-                new SpareMetrics(registry));
+                new FailoverMetrics(runtime.meters(), runtime.store()));
     }
 
     /** Declares the N+1 cluster shop, in which shop-a and shop-b serve and shop-s is the spare. */

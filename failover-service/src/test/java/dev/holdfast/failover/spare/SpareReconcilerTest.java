@@ -19,6 +19,8 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodeRole;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.SynchronizationHook;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -46,7 +48,7 @@ class SpareReconcilerTest {
     private final ClusterStateReplica replica = new ClusterStateReplica(
             store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final SpareReconciler reconciler = SpareFixtures.reconciler(store, replica, registry);
+    private final Controller<ClusterId> reconciler = controller("test", registry);
 
     SpareReconcilerTest() {
         SpareFixtures.declareShop(store, settings -> settings);
@@ -80,7 +82,7 @@ class SpareReconcilerTest {
     /** Waits for the state replica to catch up, then reconciles once. */
     private void reconcile() {
         SpareFixtures.awaitReplica(replica, store);
-        reconciler.reconcile(() -> {});
+        reconciler.runOnce();
         SpareFixtures.awaitReplica(replica, store);
     }
 
@@ -279,8 +281,8 @@ class SpareReconcilerTest {
         List<Future<?>> futures = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 8; i++) {
-                SpareReconciler one = SpareFixtures.reconciler(store, replica, new SimpleMeterRegistry());
-                futures.add(threads.submit(() -> one.reconcile(() -> {})));
+                Controller<ClusterId> one = controller("replica-" + i, new SimpleMeterRegistry());
+                futures.add(threads.submit(one::runOnce));
             }
             for (Future<?> future : futures) {
                 future.get();
@@ -312,5 +314,17 @@ class SpareReconcilerTest {
         setHealth(A, HealthStatus.HEALTHY);
         reconcile();
         assertThat(types()).startsWith(EventType.SPARES_SUFFICIENT);
+    }
+
+    private Controller<ClusterId> controller(String holder, SimpleMeterRegistry meters) {
+        return SpareFixtures.controller(
+                new ReconcilerRuntime(
+                        store,
+                        store,
+                        holder,
+                        () -> Duration.between(Instant.EPOCH, now).toNanos(),
+                        meters),
+                replica,
+                SpareFixtures.HOOK_CLIENTS);
     }
 }

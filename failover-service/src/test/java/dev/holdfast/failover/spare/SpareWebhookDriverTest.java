@@ -3,8 +3,6 @@ package dev.holdfast.failover.spare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.hook.HookServer;
-import dev.holdfast.failover.primary.ClusterOwnershipReconciler;
-import dev.holdfast.failover.report.FailoverMetrics;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
@@ -19,6 +17,8 @@ import dev.holdfast.model.replication.WebhookSettings;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -54,7 +54,7 @@ class SpareWebhookDriverTest {
     /** A replica that can crash before or after a store transaction, or before a call, without releasing its leases. */
     private static final class Replica {
 
-        private final SpareReconciler reconciler;
+        private final Controller<ClusterId> reconciler;
         private int boundaries;
         private int crashAtBoundary = Integer.MAX_VALUE;
         private boolean crashed;
@@ -74,16 +74,14 @@ class SpareWebhookDriverTest {
                             throw e.getCause();
                         }
                     }));
-            SimpleMeterRegistry registry = new SimpleMeterRegistry();
-            reconciler = SpareFixtures.reconciler(
-                    new ClusterOwnershipReconciler.SharedState(crashingStore, fixture.store, fixture.stateReplica),
+            reconciler = SpareFixtures.controller(
+                    new ReconcilerRuntime(
+                            crashingStore, fixture.store, name, fixture::nanos, new SimpleMeterRegistry()),
+                    fixture.stateReplica,
                     timeout -> {
                         crashIfDue(true);
                         return SpareFixtures.HOOK_CLIENTS.withTimeout(timeout);
-                    },
-                    new ClusterOwnershipReconciler.ReplicaContext(
-                            name, fixture::nanos, new FailoverMetrics(registry, fixture.store)),
-                    registry);
+                    });
         }
 
         private void crashIfDue(boolean isStep) {
@@ -97,11 +95,7 @@ class SpareWebhookDriverTest {
 
         void reconcile() {
             if (!crashed) {
-                try {
-                    reconciler.reconcile(() -> {});
-                } catch (SimulatedCrash _) {
-                    // A crash is silent.
-                }
+                reconciler.runOnce();
             }
         }
     }
@@ -324,7 +318,7 @@ class SpareWebhookDriverTest {
         fixture.server.respondWith(call -> call.path().equals("/promote") ? 503 : 200);
         fixture.setHealth(A, HealthStatus.UNHEALTHY);
         fixture.runUntil(() -> !fixture.server.calls("/promote").isEmpty());
-        fixture.first.reconciler.close();
+        fixture.first.reconciler.stop();
         fixture.first.crashed = true;
         fixture.server.respondWith(call -> 200);
         Instant stoppedAt = fixture.now;

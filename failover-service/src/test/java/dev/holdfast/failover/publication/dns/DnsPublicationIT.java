@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.publication.EndpointProvider;
 import dev.holdfast.failover.publication.EndpointProviders;
-import dev.holdfast.failover.publication.PublicationMetrics;
 import dev.holdfast.failover.publication.PublicationQueries;
 import dev.holdfast.failover.publication.PublicationReconciler;
 import dev.holdfast.failover.publication.PublicationTimings;
@@ -20,6 +19,8 @@ import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -32,7 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -50,7 +50,7 @@ class DnsPublicationIT {
     private static final String RO = "orders-ro.example.org.";
 
     private static final PublicationTimings TIMINGS = new PublicationTimings(
-            Duration.ofMillis(300), Duration.ofMillis(50), Duration.ofMillis(400), Duration.ofMillis(20));
+            Duration.ofMillis(300), Duration.ofMillis(50), Duration.ofMillis(400), Duration.ofSeconds(10));
 
     @TempDir
     Path directory;
@@ -82,7 +82,7 @@ class DnsPublicationIT {
 
     @Test
     void publishesNewPrimaryOnlyAfterConfirmation() {
-        startReplica(() -> true);
+        startReplica();
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
         await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
         assertThat(bind.addresses(RO)).containsExactly("10.0.0.2", "10.0.0.3");
@@ -109,7 +109,7 @@ class DnsPublicationIT {
 
     @Test
     void revertsExternalChanges() {
-        startReplica(() -> true);
+        startReplica();
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
         await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
 
@@ -123,7 +123,7 @@ class DnsPublicationIT {
 
     @Test
     void reportsServerOutageOnceAndCatchesUpAfterRecovery() {
-        startReplica(() -> true);
+        startReplica();
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
         await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
         bind.stop();
@@ -147,7 +147,7 @@ class DnsPublicationIT {
     @Test
     void reportsRejectedKeyAndPublishesNothing() {
         client = bind::clientWithWrongSecret;
-        startReplica(() -> true);
+        startReplica();
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
 
         await(() -> cluster.publicationEvents().equals(List.of(EventType.PUBLICATION_FAILED)));
@@ -160,7 +160,7 @@ class DnsPublicationIT {
         newer.replace(
                 newer.read(),
                 new DesiredEndpoints(new PublishedVersion(9, 1), Endpoint.parse("10.0.0.3:5432"), List.of()));
-        startReplica(() -> true);
+        startReplica();
 
         cluster.setPrimary(8, 1, FailoverPhase.STEADY);
         await(() -> cluster.publicationEvents().contains(EventType.PUBLICATION_FAILED));
@@ -172,21 +172,18 @@ class DnsPublicationIT {
 
     @Test
     void onlyOwnerPublishesAndNewOwnerReportsRecovery() {
-        AtomicBoolean first = new AtomicBoolean(true);
-        AtomicBoolean second = new AtomicBoolean();
-        startReplica(first::get);
-        startReplica(second::get);
+        Controller<PublicationReconciler.Key> first = startReplica();
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
         await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
         bind.stop();
         await(() -> cluster.publicationEvents().contains(EventType.PUBLICATION_FAILED));
-        first.set(false);
+        first.stop();
         double failed = count("failed");
         cluster.setPrimary(2, 2, FailoverPhase.STEADY);
         await(() -> registry.find("holdfast.publication.behind").gauge() == null);
         bind.start();
 
-        second.set(true);
+        startReplica();
         await(() -> bind.addresses(RW).equals(List.of("10.0.0.2")));
 
         await(() -> cluster.publicationEvents().getLast() == EventType.PUBLICATION_RECOVERED);
@@ -196,7 +193,7 @@ class DnsPublicationIT {
 
     @Test
     void withdrawsUndeclaredNames() {
-        startReplica(() -> true);
+        startReplica();
         cluster.setPrimary(1, 1, FailoverPhase.STEADY);
         await(() -> bind.addresses(RW).equals(List.of("10.0.0.1")));
 
@@ -259,18 +256,20 @@ class DnsPublicationIT {
                 .toList();
     }
 
-    private void startReplica(BooleanSupplier ownsCluster) {
+    private Controller<PublicationReconciler.Key> startReplica() {
         ClusterStateReplica replica = new ClusterStateReplica(
                 store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-        running.add(new PublicationReconciler(
-                new PublicationReconciler.SharedState(store, replica, any -> ownsCluster.getAsBoolean()),
+        Controller<PublicationReconciler.Key> controller = PublicationReconciler.controller(
+                new ReconcilerRuntime(store, store, "replica-" + running.size(), System::nanoTime, registry),
+                replica,
                 providers(),
                 TIMINGS,
-                InstantSource.system(),
-                System::nanoTime,
-                new PublicationMetrics(registry)));
+                InstantSource.system());
         replica.start();
+        controller.start();
         running.add(replica);
+        running.add(controller::stop);
+        return controller;
     }
 
     private DnsEndpointProvider provider(String zone) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.failover.publication.EndpointProvider;
 import dev.holdfast.failover.publication.PublicationException;
-import dev.holdfast.failover.publication.PublicationMetrics;
 import dev.holdfast.failover.publication.PublicationReconciler;
 import dev.holdfast.failover.publication.PublicationTimings;
 import dev.holdfast.failover.publication.PublishedClusterFixture;
@@ -17,6 +16,8 @@ import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -334,23 +335,20 @@ class KubernetesEndpointProviderTest {
         InMemoryClusterStateStore store = new InMemoryClusterStateStore(InstantSource.system());
         PublishedClusterFixture cluster =
                 new PublishedClusterFixture(store, new Publication(Optional.empty(), Optional.of(DECLARED)));
-        try (ClusterStateReplica replica = new ClusterStateReplica(
-                        store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
-                PublicationReconciler reconciler = new PublicationReconciler(
-                        new PublicationReconciler.SharedState(store, replica, any -> true),
-                        clusterSnapshot -> clusterSnapshot.cluster().settings().publish().stream()
-                                .flatMap(publish -> publish.kubernetes().stream())
-                                .<EndpointProvider>map(this::provider)
-                                .toList(),
-                        new PublicationTimings(
-                                Duration.ofMillis(100),
-                                Duration.ofMillis(50),
-                                Duration.ofMillis(200),
-                                Duration.ofMillis(20)),
-                        InstantSource.system(),
-                        System::nanoTime,
-                        new PublicationMetrics(new SimpleMeterRegistry()))) {
-            assertThat(reconciler).isNotNull();
+        ClusterStateReplica replica = new ClusterStateReplica(
+                store, ClusterState.EMPTY, Thread.ofPlatform().daemon().factory());
+        Controller<PublicationReconciler.Key> controller = PublicationReconciler.controller(
+                new ReconcilerRuntime(store, store, "test", System::nanoTime, new SimpleMeterRegistry()),
+                replica,
+                clusterSnapshot -> clusterSnapshot.cluster().settings().publish().stream()
+                        .flatMap(publish -> publish.kubernetes().stream())
+                        .<EndpointProvider>map(this::provider)
+                        .toList(),
+                new PublicationTimings(
+                        Duration.ofMillis(100), Duration.ofMillis(50), Duration.ofMillis(200), Duration.ofSeconds(10)),
+                InstantSource.system());
+        try (replica) {
+            controller.start();
             replica.start();
             cluster.setPrimary(1, 1, FailoverPhase.STEADY);
             await(() -> addresses("orders-ro-ipv4-5432").equals(List.of("10.0.0.2", "10.0.0.3")));
@@ -365,6 +363,8 @@ class KubernetesEndpointProviderTest {
             await(() -> client.services().inNamespace("db").list().getItems().isEmpty());
             await(() -> cluster.publicationEvents().contains(EventType.ENDPOINTS_WITHDRAWN));
             assertThat(cluster.publicationEvents()).doesNotContain(EventType.PUBLICATION_FAILED);
+        } finally {
+            controller.stop();
         }
     }
 
