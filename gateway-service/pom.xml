@@ -17,16 +17,6 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>platform-core</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>dev.holdfast</groupId>
-          <artifactId>platform-web</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.holdfast</groupId>
       <artifactId>service-discovery</artifactId>
     </dependency>
     <dependency>
@@ -58,6 +48,18 @@
       <groupId>dev.holdfast</groupId>
       <artifactId>shared-model</artifactId>
       <type>test-jar</type>
+    </dependency>
+    <!-- Tests serve the routing feed from an in-memory store. -->
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>platform-core</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
@@ -112,6 +114,37 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>no-store-access</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <excludes>
+                    <exclude>dev.holdfast:platform-core</exclude>
+                    <exclude>com.zaxxer:HikariCP</exclude>
+                    <exclude>jakarta.persistence</exclude>
+                    <exclude>org.flywaydb</exclude>
+                    <exclude>org.hibernate.orm</exclude>
+                    <exclude>org.postgresql</exclude>
+                    <exclude>org.springframework:spring-jdbc</exclude>
+                  </excludes>
+                  <includes>
+                    <include>*:*:*:*:test</include>
+                  </includes>
+                  <message>The gateway must not be able to reach the store. It reads the routing feed (ADR 40).</message>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
@@ -151,6 +184,7 @@
                 <include>dev/holdfast/gateway/activity/Node*.class</include>
                 <include>dev/holdfast/gateway/balancing/**</include>
                 <include>dev/holdfast/gateway/ejection/**</include>
+                <include>dev/holdfast/gateway/feed/**</include>
                 <include>dev/holdfast/gateway/routing/**</include>
               </includes>
             </configuration>

@@ -2,6 +2,6 @@ spring:
   application:
     name: health-service
   config:
-    import: classpath:holdfast-defaults.yaml
+    import: classpath:holdfast-defaults.yaml,classpath:holdfast-store.yaml
 server:
   port: 9201

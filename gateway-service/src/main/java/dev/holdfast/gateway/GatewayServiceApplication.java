@@ -27,15 +27,16 @@ public final class GatewayServiceApplication {
     private GatewayServiceApplication() {}
 
     public static void main(String[] args) {
-        RunningGateway gateway = start(shared -> shared.sources(StoreConfiguration.class), args);
+        RunningGateway gateway = start(UnaryOperator.identity(), args);
         if (gateway.shared().getEnvironment().getProperty(EXIT_AFTER_START, Boolean.class, false)) {
             System.exit(SpringApplication.exit(gateway.shared()));
         }
     }
 
-    /** Starts the gateway. {@code store} adds the cluster state store to the shared context. */
-    static RunningGateway start(UnaryOperator<SpringApplicationBuilder> store, String... args) {
-        ConfigurableApplicationContext shared = store.apply(new SpringApplicationBuilder(GatewayConfiguration.class))
+    /** Starts the gateway. {@code customizer} can add beans to the shared context. */
+    static RunningGateway start(UnaryOperator<SpringApplicationBuilder> customizer, String... args) {
+        ConfigurableApplicationContext shared = customizer
+                .apply(new SpringApplicationBuilder(GatewayConfiguration.class))
                 .web(WebApplicationType.NONE)
                 .initializers(context -> rejectServerPortProperty(context.getEnvironment()))
                 .run(args);

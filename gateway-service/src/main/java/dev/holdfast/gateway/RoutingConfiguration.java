@@ -1,12 +1,17 @@
 package dev.holdfast.gateway;
 
+import dev.holdfast.api.access.AccessSettings;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.ClusterLoadBalancer;
 import dev.holdfast.gateway.distance.ConnectLatencyProbe;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.ejection.OutlierDetector;
+import dev.holdfast.gateway.feed.FeedTransport;
+import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.gateway.forwarding.AttemptRecorder;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.hints.HintSender;
@@ -16,19 +21,20 @@ import dev.holdfast.gateway.snapshot.SnapshotWriter;
 import dev.holdfast.gateway.tcp.TcpProxy;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.InstantSource;
+import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /** Configures the routing table, its sources, and the components that depend on it. */
 @Configuration(proxyBeanMethods = false)
@@ -115,23 +121,40 @@ class RoutingConfiguration {
                 meters);
     }
 
-    /** Routes by the snapshot on disk until the store responds, and by the store afterward. */
+    /** Prefers failover-service, which reads every change without delay in any case. */
+    @Bean
+    FeedTransport feedTransport(ServiceDirectory services, AccessSettings access) {
+        return new FeedTransport(
+                () -> Stream.of(ServiceId.FAILOVER, ServiceId.REGION, ServiceId.HEALTH)
+                        .flatMap(service -> services.addresses(service).get().stream())
+                        .toList(),
+                access.serviceToken());
+    }
+
+    /** Routes by the snapshot on disk until a control service responds, and by the routing feed afterward. */
     @Bean(initMethod = "start")
-    ClusterStateReplica clusterStateReplica(
-            ClusterStateStore store,
+    RoutingFeedClient routingFeedClient(
+            FeedTransport transport,
+            Environment environment,
+            NanoClock nanoClock,
             SnapshotFile file,
             RoutingTableUpdater updater,
             TcpProxy tcp,
             SnapshotWriter snapshotWriter) {
         ClusterState start = updater.startFrom(file.read());
         tcp.accept(start);
-        ClusterStateReplica replica = new ClusterStateReplica(
-                store, start, Thread.ofPlatform().name("cluster-state").daemon().factory());
+        String id = environment.getProperty("HOSTNAME", "gateway-service") + "-" + UUID.randomUUID();
+        RoutingFeedClient feed = new RoutingFeedClient(
+                id,
+                transport,
+                start,
+                Thread.ofPlatform().name("routing-feed-", 1).daemon().factory(),
+                nanoClock);
         // Update the TCP listeners first: callers infer from the table revision that a node gets no new traffic.
-        replica.onChange(tcp);
-        replica.onChange(updater);
-        replica.onChange(snapshotWriter::submit);
-        return replica;
+        feed.onChange(tcp);
+        feed.onChange(updater);
+        feed.onChange(snapshotWriter::submit);
+        return feed;
     }
 
     @Bean
@@ -159,11 +182,12 @@ class RoutingConfiguration {
 
     /** Part of the readiness group, because a gateway without a routing table cannot route any request. */
     @Bean
-    HealthIndicator routingTable(RoutingTableHolder table, ClusterStateReplica replica) {
-        return () -> replica.isConnected() || !table.get().revision().equals(Revision.NONE)
+    HealthIndicator routingTable(RoutingTableHolder table, RoutingFeedClient feed) {
+        return () -> feed.isConnected() || !table.get().revision().equals(Revision.NONE)
                 ? Health.up().build()
                 : Health.outOfService()
-                        .withDetail("reason", "no routing table has been loaded from the store or a snapshot yet")
+                        .withDetail(
+                                "reason", "no routing table has been loaded from the routing feed or a snapshot yet")
                         .build();
     }
 }

@@ -58,7 +58,7 @@ final class RoutingTableUpdater implements Consumer<ClusterState> {
     ClusterState startFrom(Optional<Snapshot> snapshot) {
         snapshot.ifPresent(stored -> {
             log.info(
-                    "Routing by the snapshot written at {} (revision {}) until the store responds",
+                    "Routing by the snapshot written at {} (revision {}) until a control service responds",
                     stored.writtenAt(),
                     stored.state().revision());
             accept(stored.state());

@@ -4,10 +4,10 @@ import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.cache.CacheLimits;
 import dev.holdfast.gateway.cache.ResponseCache;
 import dev.holdfast.gateway.fault.FaultInjection;
+import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.gateway.mirror.MirrorStage;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateReplica;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
@@ -35,9 +35,9 @@ public class StageConfiguration {
             NanoClock nanoClock,
             GatewayMeters meters,
             MeterRegistry registry,
-            ClusterStateReplica replica) {
+            RoutingFeedClient feed) {
         return subscribe(
-                replica,
+                feed,
                 new ResponseCache(
                         limits,
                         settings.trusted(),
@@ -53,13 +53,13 @@ public class StageConfiguration {
             InstantSource clock,
             NanoClock nanoClock,
             MeterRegistry registry,
-            ClusterStateReplica replica,
+            RoutingFeedClient feed,
             RoleSettings role) {
         FaultInjection faults = new FaultInjection(
                 new FaultInjection.Clocks(clock, nanoClock, Schedulers.parallel()),
                 StageConfiguration::randomPercentile,
                 registry);
-        return role.isGlobal() ? faults : subscribe(replica, faults);
+        return role.isGlobal() ? faults : subscribe(feed, faults);
     }
 
     @Bean
@@ -73,10 +73,10 @@ public class StageConfiguration {
     }
 
     /** Holds the lock so that the initial state cannot overwrite a newer state that arrives concurrently. */
-    private static <F extends Consumer<ClusterState>> F subscribe(ClusterStateReplica replica, F listener) {
-        replica.onChange(listener);
+    private static <F extends Consumer<ClusterState>> F subscribe(RoutingFeedClient feed, F listener) {
+        feed.onChange(listener);
         synchronized (listener) {
-            listener.accept(replica.state());
+            listener.accept(feed.state());
         }
         return listener;
     }

@@ -70,6 +70,7 @@ class ArchitectureTest {
                     "dev.holdfast.gateway.client",
                     "dev.holdfast.gateway.distance",
                     "dev.holdfast.gateway.ejection",
+                    "dev.holdfast.gateway.feed",
                     "dev.holdfast.gateway.forwarding",
                     "dev.holdfast.gateway.hints",
                     "dev.holdfast.gateway.overload",

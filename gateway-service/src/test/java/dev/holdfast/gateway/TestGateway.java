@@ -1,6 +1,8 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.feed.FeedTransport;
+import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.EventType;
@@ -17,7 +19,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.net.URI;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** A complete gateway on free ports, with an in-memory store that tests write to in place of the other services. */
 final class TestGateway implements AutoCloseable {
@@ -43,6 +46,7 @@ final class TestGateway implements AutoCloseable {
     private static final JournalEntry CHANGE = JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "changed");
 
     private final InMemoryClusterStateStore store;
+    private final RoutingFeedServer feed;
     private final RunningGateway process;
     private volatile Revision appliedRevision = Revision.NONE;
     private final HttpClient client = HttpClient.newBuilder()
@@ -50,11 +54,12 @@ final class TestGateway implements AutoCloseable {
             .connectTimeout(Duration.ofSeconds(2))
             .build();
 
-    private TestGateway(InMemoryClusterStateStore store, RunningGateway process) {
+    private TestGateway(InMemoryClusterStateStore store, RoutingFeedServer feed, RunningGateway process) {
+        this.feed = feed;
         this.store = store;
         this.process = process;
         // This listener is registered last, so all others have seen the state when it runs.
-        process.shared().getBean(ClusterStateReplica.class).onChange(state -> appliedRevision = state.revision());
+        process.shared().getBean(RoutingFeedClient.class).onChange(state -> appliedRevision = state.revision());
     }
 
     static InMemoryClusterStateStore newStore() {
@@ -93,12 +98,20 @@ final class TestGateway implements AutoCloseable {
         String[] args = settings.entrySet().stream()
                 .map(setting -> setting.getKey() + "=" + setting.getValue())
                 .toArray(String[]::new);
-        return new TestGateway(
-                store,
-                GatewayServiceApplication.start(
-                        shared -> shared.initializers(
-                                context -> context.getBeanFactory().registerSingleton("clusterStateStore", store)),
-                        args));
+        RoutingFeedServer feed = new RoutingFeedServer(store);
+        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Optional.empty());
+        try {
+            return new TestGateway(
+                    store,
+                    feed,
+                    GatewayServiceApplication.start(
+                            shared -> shared.initializers((GenericApplicationContext context) -> context.registerBean(
+                                    "testFeed", FeedTransport.class, () -> transport, bean -> bean.setPrimary(true))),
+                            args));
+        } catch (RuntimeException e) {
+            feed.close();
+            throw e;
+        }
     }
 
     InMemoryClusterStateStore store() {
@@ -239,7 +252,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     boolean isStoreReachable() {
-        return process.shared().getBean(ClusterStateReplica.class).isConnected();
+        return process.shared().getBean(RoutingFeedClient.class).isConnected();
     }
 
     URI url(String path) {
@@ -268,6 +281,7 @@ final class TestGateway implements AutoCloseable {
     @Override
     public void close() {
         process.close();
+        feed.close();
         client.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.alone;
 
+import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
 import dev.holdfast.quickstart.data.DataDirectory;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +29,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A gateway process, configured as in the quickstart, and the PostgreSQL server of its store. */
+/** A gateway process, configured as in the quickstart, the PostgreSQL store, and a routing feed in this JVM. */
 public final class StandaloneGateway implements AutoCloseable {
 
     private static final String HOST = "http://127.0.0.1:";
@@ -47,6 +47,7 @@ public final class StandaloneGateway implements AutoCloseable {
     private final ProcessSupervisor supervisor;
     private final PostgresForTests.Database database;
     private final PostgresStoreFixture store;
+    private final RoutingFeedServer feed;
     private final ProcessDefinition process;
 
     private StandaloneGateway(
@@ -58,7 +59,8 @@ public final class StandaloneGateway implements AutoCloseable {
                 Objects.requireNonNull(database.get("HOLDFAST_STORE_USERNAME")),
                 Objects.requireNonNull(database.get("HOLDFAST_STORE_PASSWORD")));
         this.store = PostgresStoreFixture.open(this.database, "logging.level.root=WARN");
-        this.process = process(database, options);
+        this.feed = new RoutingFeedServer(store.store());
+        this.process = process(options);
     }
 
     /**
@@ -82,19 +84,18 @@ public final class StandaloneGateway implements AutoCloseable {
         return gateway;
     }
 
-    private ProcessDefinition process(Map<String, String> database, List<String> options) {
+    private ProcessDefinition process(List<String> options) {
         int controlPort = FreePort.find();
-        String unusedUrl = HOST + FreePort.find();
         Map<String, Object> settings = Map.of(
                 "server.address", "127.0.0.1",
                 "holdfast.gateway.data-port", port,
                 "holdfast.gateway.control-port", controlPort,
                 "holdfast.gateway.snapshot-file", snapshotFile().toString(),
-                "holdfast.services.region", List.of(unusedUrl),
-                "holdfast.services.health", List.of(unusedUrl),
-                "holdfast.services.failover", List.of(unusedUrl));
-        Map<String, String> environment = new HashMap<>(database);
-        environment.put("SPRING_APPLICATION_JSON", JsonMapper.builder().build().writeValueAsString(settings));
+                "holdfast.services.region", List.of(feed.address().toString()),
+                "holdfast.services.health", List.of(feed.address().toString()),
+                "holdfast.services.failover", List.of(feed.address().toString()));
+        Map<String, String> environment =
+                Map.of("SPRING_APPLICATION_JSON", JsonMapper.builder().build().writeValueAsString(settings));
         Path home = Path.of(System.getProperty("holdfast.home", "."));
         List<String> command = new ArrayList<>(List.of(Jvm.executable()));
         command.addAll(Stream.concat(Services.jvmOptions(Services.GATEWAY).stream(), options.stream())
@@ -159,7 +160,7 @@ public final class StandaloneGateway implements AutoCloseable {
         return data.log(Services.GATEWAY);
     }
 
-    /** Returns the file that the gateway routes from until it has read the store. */
+    /** Returns the file that the gateway routes from until it has read the routing feed. */
     public Path snapshotFile() {
         return data.file("snapshot.json");
     }
@@ -168,6 +169,7 @@ public final class StandaloneGateway implements AutoCloseable {
     public void close() throws IOException {
         try (data;
                 supervisor) {
+            feed.close();
             store.close();
             supervisor.stopAll(List.of(List.of(Services.GATEWAY)));
         } catch (InterruptedException e) {

@@ -8,10 +8,13 @@ import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.benchmarks.RunOptions;
 import dev.holdfast.benchmarks.alone.ClusterStateWriter;
 import dev.holdfast.benchmarks.alone.StandaloneGateway;
+import dev.holdfast.gateway.feed.FeedTransport;
+import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.postgres.PostgresStoreFixture;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Measures how long a routing control change takes to reach many cluster state replicas, each representing one gateway.
+ * Measures how long a routing control change takes to reach many routing feed clients, each representing one gateway.
  */
 @Command(
         name = "exclusion.sh",
@@ -37,11 +40,8 @@ final class ExclusionBenchmark extends Benchmark {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /**
-     * Several gateways share the change feed and connections of one store client, because the store allows only 100
-     * connections.
-     */
-    private static final int STORES = 10;
+    /** Each gateway follows two replicas. */
+    private static final int CONTROL_REPLICAS = 2;
 
     /** Toggles that are not measured, so that the code is JIT-compiled as in a long-running gateway. Must be even. */
     private static final int WARM_UP_TOGGLES = 20;
@@ -50,7 +50,7 @@ final class ExclusionBenchmark extends Benchmark {
             names = "--gateways",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Number of gateways, a multiple of 10 (default: ${DEFAULT-VALUE}).")
+            description = "Number of gateways (default: ${DEFAULT-VALUE}).")
     private int gateways;
 
     @Mixin
@@ -69,23 +69,31 @@ final class ExclusionBenchmark extends Benchmark {
 
     @Override
     protected BenchmarkResult measure(Path data) throws Exception {
+        // The simulated gateways share the connection cache of this JVM, which holds 5 connections by default.
+        System.setProperty("http.maxConnections", Integer.toString(gateways));
         List<AutoCloseable> resources = new ArrayList<>();
         try (StandaloneGateway store = StandaloneGateway.prepare(data.resolve("holdfast"))) {
             BlockingQueue<Boolean> notifications = new LinkedBlockingQueue<>();
-            for (int number = 0; number < STORES; number++) {
+            List<URI> feeds = new ArrayList<>();
+            for (int number = 0; number < CONTROL_REPLICAS; number++) {
                 PostgresStoreFixture connected = PostgresStoreFixture.open(
                         store.database(), "logging.level.root=WARN", "spring.datasource.hikari.maximum-pool-size=4");
                 resources.add(connected);
-                for (int gateway = 0; gateway < gateways / STORES; gateway++) {
-                    ClusterStateReplica replica = new ClusterStateReplica(
-                            connected.store(),
-                            ClusterState.EMPTY,
-                            Thread.ofPlatform().daemon().factory());
-                    replica.onChange(
-                            state -> notifications.add(state.off().regions().contains(ClusterStateWriter.REGION)));
-                    replica.start();
-                    resources.add(replica);
-                }
+                RoutingFeedServer feed = new RoutingFeedServer(connected.store());
+                resources.add(feed);
+                feeds.add(feed.address());
+            }
+            FeedTransport transport = new FeedTransport(() -> feeds, Optional.empty());
+            for (int gateway = 0; gateway < gateways; gateway++) {
+                RoutingFeedClient client = new RoutingFeedClient(
+                        "gateway-" + gateway,
+                        transport,
+                        ClusterState.EMPTY,
+                        Thread.ofPlatform().daemon().factory(),
+                        System::nanoTime);
+                client.onChange(state -> notifications.add(state.off().regions().contains(ClusterStateWriter.REGION)));
+                client.start();
+                resources.add(client);
             }
             awaitPropagation(notifications, false);
             List<Long> propagationTimes = new ArrayList<>();

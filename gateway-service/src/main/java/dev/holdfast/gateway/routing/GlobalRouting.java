@@ -50,7 +50,7 @@ public final class GlobalRouting {
                     : known.map(regional -> viaGateways(regional, clusterSnapshot))
                             .orElseGet(() -> clusterSnapshot.withNodes(List.of()));
         });
-        return new ClusterState(state.revision(), state.regions(), clusters, state.globalPause(), state.off());
+        return state.withClusters(clusters);
     }
 
     private static ClusterSnapshot withRoutes(ClusterSnapshot clusterSnapshot, List<Route> routes) {

@@ -1,9 +1,7 @@
 package dev.holdfast.gateway.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,8 +16,6 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -27,20 +23,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the last known good cluster state in a file, which is replaced atomically. Only the owner can read the file.
- * Cluster hooks are omitted, because they may contain secrets and the gateway never calls them.
  */
 public final class SnapshotFile {
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotFile.class);
 
     /** Incremented for every change that older gateways cannot read. */
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
     private static final Set<StandardOpenOption> NEW_FILE =
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -60,6 +57,7 @@ public final class SnapshotFile {
      *
      * @param writtenAt the write time according to the clock of the gateway
      */
+    @JsonPropertyOrder("format")
     public record Snapshot(int format, Instant writtenAt, ClusterState state) {
 
         public Snapshot {
@@ -77,16 +75,16 @@ public final class SnapshotFile {
     /**
      * Returns empty if the file is missing or unusable. A file with invalid content is renamed with the suffix
      * {@code .unusable}.
+     *
+     * @throws IllegalStateException if the file has another format; the file is left unchanged
      */
     public Optional<Snapshot> read() {
         try {
-            @Nullable Snapshot snapshot = json.readValue(Files.readAllBytes(file), Snapshot.class);
+            byte[] content = Files.readAllBytes(file);
+            requireFormat(content);
+            @Nullable Snapshot snapshot = json.readValue(content, Snapshot.class);
             if (snapshot == null) {
                 quarantine("is empty");
-                return Optional.empty();
-            }
-            if (snapshot.format() != FORMAT) {
-                quarantine("has format " + snapshot.format() + ", but this gateway requires format " + FORMAT);
                 return Optional.empty();
             }
             return Optional.of(snapshot);
@@ -101,6 +99,20 @@ public final class SnapshotFile {
         }
     }
 
+    /** Reads only the first field, which is the format, because the other fields of another format may be unknown. */
+    private void requireFormat(byte[] content) {
+        try (JsonParser parser = json.createParser(content)) {
+            boolean declared = parser.nextToken() == JsonToken.START_OBJECT && "format".equals(parser.nextName());
+            int format = declared ? parser.nextIntValue(FORMAT) : FORMAT;
+            if (format != FORMAT) {
+                throw new IllegalStateException("Snapshot " + file + " has format " + format
+                        + ", but this gateway requires format " + FORMAT + ". The file is unchanged. Delete it or set"
+                        + " holdfast.gateway.snapshot-file to another path; the gateway then loads its routes from"
+                        + " the control services.");
+            }
+        }
+    }
+
     private void quarantine(String reason) {
         Path quarantined = file.resolveSibling(file.getFileName() + ".unusable");
         try {
@@ -109,23 +121,6 @@ public final class SnapshotFile {
         } catch (IOException e) {
             log.error("Snapshot {} {} and cannot be moved; starting without a snapshot", file, reason, e);
         }
-    }
-
-    private static ClusterState withoutHooks(ClusterState state) {
-        Map<ClusterId, ClusterSnapshot> clusters = new HashMap<>(state.clusters());
-        clusters.replaceAll((id, clusterSnapshot) -> new ClusterSnapshot(
-                withoutHooks(clusterSnapshot.cluster()),
-                clusterSnapshot.nodes(),
-                clusterSnapshot.health(),
-                clusterSnapshot.primary(),
-                clusterSnapshot.spares(),
-                clusterSnapshot.traffic(),
-                clusterSnapshot.off()));
-        return new ClusterState(state.revision(), state.regions(), clusters, state.globalPause(), state.off());
-    }
-
-    private static Cluster withoutHooks(Cluster cluster) {
-        return new Cluster(cluster.id(), cluster.settings().withoutHooks(), cluster.version());
     }
 
     private FileAttribute<?>[] ownerOnly() {
@@ -145,7 +140,7 @@ public final class SnapshotFile {
         Files.deleteIfExists(temporary);
         try (FileChannel channel = FileChannel.open(temporary, NEW_FILE, ownerOnly());
                 OutputStream content = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_SIZE)) {
-            writer.writeValue(content, new Snapshot(FORMAT, now, withoutHooks(state)));
+            writer.writeValue(content, new Snapshot(FORMAT, now, state));
             content.flush();
             channel.force(true);
         }

@@ -3,6 +3,8 @@ package dev.holdfast.gateway.control;
 import dev.holdfast.api.access.TokenDirectory;
 import dev.holdfast.gateway.GatewayConfiguration;
 import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.gateway.feed.FeedTransport;
+import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -29,11 +32,16 @@ public final class ControlPlaneFixture implements AutoCloseable {
 
     private final ConfigurableApplicationContext shared;
     private final ConfigurableApplicationContext plane;
+    private final RoutingFeedServer feed;
     private final Path directory;
     private final int port;
 
     private ControlPlaneFixture(
-            ConfigurableApplicationContext shared, ConfigurableApplicationContext plane, Path directory) {
+            ConfigurableApplicationContext shared,
+            ConfigurableApplicationContext plane,
+            RoutingFeedServer feed,
+            Path directory) {
+        this.feed = feed;
         this.shared = shared;
         this.plane = plane;
         this.directory = directory;
@@ -60,11 +68,14 @@ public final class ControlPlaneFixture implements AutoCloseable {
             args.add(prefix + "scopes=" + scopes[i]);
         }
         args.addAll(List.of(settings));
+        RoutingFeedServer feed = new RoutingFeedServer(store);
+        FeedTransport transport = new FeedTransport(() -> List.of(feed.address()), Optional.empty());
         String[] all = args.toArray(String[]::new);
         ConfigurableApplicationContext shared = new SpringApplicationBuilder(GatewayConfiguration.class)
                 .web(WebApplicationType.NONE)
                 .initializers((GenericApplicationContext context) -> {
-                    context.registerBean(ClusterStateStore.class, () -> store);
+                    context.registerBean(
+                            "testFeed", FeedTransport.class, () -> transport, bean -> bean.setPrimary(true));
                     context.registerBean(NodeActivity.class, () -> activity, bean -> bean.setPrimary(true));
                 })
                 .run(all);
@@ -73,7 +84,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 .web(WebApplicationType.REACTIVE)
                 .properties("spring.config.name=control-plane")
                 .run(all);
-        return new ControlPlaneFixture(shared, plane, directory);
+        return new ControlPlaneFixture(shared, plane, feed, directory);
     }
 
     public URI address() {
@@ -120,6 +131,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
     public void close() {
         plane.close();
         shared.close();
+        feed.close();
         try {
             FileSystemUtils.deleteRecursively(directory);
         } catch (IOException e) {

@@ -13,28 +13,22 @@ import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Ejection;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.RestartHook;
 import dev.holdfast.model.topology.Route;
 import dev.holdfast.model.topology.ZoneId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 class SnapshotFileTest {
 
@@ -64,33 +58,25 @@ class SnapshotFileTest {
         assertThat(file.read()).isEmpty();
         file.write(ClusterState.EMPTY, NOW);
         file.write(state(), NOW);
-        assertThat(file.read()).contains(new SnapshotFile.Snapshot(1, NOW, state()));
+        assertThat(file.read()).contains(new SnapshotFile.Snapshot(2, NOW, state()));
         assertThat(directory.resolve("deep").toFile().list()).containsExactly("snapshot.json");
     }
 
     @Test
-    void persistsRoutingControlsAndDefaultsToOnForOlderFiles() throws IOException {
+    void persistsRoutingControls() throws IOException {
         DisabledRegions regions = DisabledRegions.ofAll(List.of(new RoutingControlId("r/c")));
         ClusterState state = new ClusterState(
                 state().revision(), state().regions(), state().clusters(), state().globalPause(), regions);
         SnapshotFile file = file();
         file.write(state, NOW);
         assertThat(file.read()).map(SnapshotFile.Snapshot::state).contains(state);
-
-        Path written = directory.resolve("deep/snapshot.json");
-        JsonMapper json = HoldfastJson.jsonMapper();
-        JsonNode older = json.readTree(Files.readString(written));
-        ((ObjectNode) older.path("state")).remove("off");
-        ((ObjectNode) older.path("state").path("clusters").path("c")).remove("off");
-        Files.writeString(written, json.writeValueAsString(older));
-        assertThat(file.read()).map(SnapshotFile.Snapshot::state).contains(state());
     }
 
     @Test
     void quarantinesUnreadableFile() throws IOException {
         SnapshotFile file = file();
         for (String content :
-                List.of("", "{", "{\"format\":1}", "null", "{\"format\":2,\"writtenAt\":\"2026-01-02T03:04:05Z\"}")) {
+                List.of("", "{", "{\"format\":2}", "null", "{\"format\":2,\"writtenAt\":\"2026-01-02T03:04:05Z\"}")) {
             Files.createDirectories(directory.resolve("deep"));
             Files.writeString(directory.resolve("deep/snapshot.json"), content);
             assertThat(file.read()).as(content).isEmpty();
@@ -110,27 +96,41 @@ class SnapshotFileTest {
     }
 
     @Test
-    void restrictsPermissionsAndOmitsHooks() throws IOException {
-        ClusterSettings open = TestClusters.settings(Balancing.DEFAULT, Ejection.DEFAULT, new Route("*", "/x"));
-        ClusterSettings secret = open.toBuilder()
-                .restart(Optional.of(
-                        new RestartHook("http://deployer/", Duration.ofSeconds(60), Optional.of("Bearer secret"))))
-                .build();
-        ClusterState state = new ClusterState(
-                new Revision(1),
-                List.of(),
-                Map.of(new ClusterId("c"), TestClusters.members(secret, List.of(), List.of())));
-        // A world-readable temporary file, as an interrupted write by an older gateway may have left.
+    void restrictsPermissions() throws IOException {
+        // A world-readable temporary file, as an interrupted write may have left.
         Files.createDirectories(directory.resolve("deep"));
         Files.writeString(directory.resolve("deep/snapshot.json.new"), "half");
-        SnapshotFile file = file();
-        file.write(state, NOW);
-        Path written = directory.resolve("deep/snapshot.json");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(written)))
+
+        file().write(state(), NOW);
+
+        assertThat(PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(directory.resolve("deep/snapshot.json"))))
                 .isEqualTo("rw-------");
-        assertThat(Files.readString(written)).doesNotContain("secret");
-        assertThat(file.read().orElseThrow().state().clusters().get(new ClusterId("c")))
-                .isEqualTo(TestClusters.members(open, List.of(), List.of()));
+    }
+
+    @Test
+    void rejectsOlderFormatAndLeavesFileUnchanged() throws IOException {
+        String older = "{\"format\":1,\"writtenAt\":\"2026-01-02T03:04:05Z\",\"state\":{\"renamed\":true}}";
+        Path path = Files.createDirectories(directory.resolve("deep")).resolve("snapshot.json");
+        Files.writeString(path, older);
+
+        assertThatThrownBy(file()::read).hasMessageContaining("has format 1, but this gateway requires format 2");
+
+        assertThat(path).hasContent(older);
+        assertThat(directory.resolve("deep").toFile().list()).containsExactly("snapshot.json");
+    }
+
+    /** If this fails, gateways cannot start from their snapshots after an upgrade. Fix that, or raise the format. */
+    @Test
+    void readsAndWritesGoldenFile() throws IOException {
+        JsonMapper json = HoldfastJson.jsonMapper();
+        Path golden = Path.of("src/test/resources/snapshot-format-2.json");
+        Path path = Files.createDirectories(directory.resolve("deep")).resolve("snapshot.json");
+        Files.copy(golden, path);
+
+        file().write(file().read().orElseThrow().state(), NOW);
+
+        assertThat(json.readTree(path)).isEqualTo(json.readTree(golden));
     }
 
     private SnapshotFile file() {

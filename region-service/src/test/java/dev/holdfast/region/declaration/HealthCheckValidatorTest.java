@@ -99,7 +99,6 @@ class HealthCheckValidatorTest {
         HealthCheck masked = settings.withMaskedSecrets().check();
         assertThat(masked.authorization()).contains("***");
         assertThat(settings.check().toString()).doesNotContain("Bearer");
-        assertThat(settings.withoutHooks().check().authorization()).isEmpty();
 
         Violations none = new Violations();
         assertThat(HealthCheckValidator.resolveSecret(masked, Optional.of(settings.check()), none))

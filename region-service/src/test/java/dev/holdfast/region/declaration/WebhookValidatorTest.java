@@ -7,7 +7,6 @@ import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.WebhookSettings;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
@@ -145,19 +144,6 @@ class WebhookValidatorTest {
                 .webhook();
         HookSecretResolver.resolveWebhookSecrets(moved, Optional.of(stored), elsewhere);
         assertThat(elsewhere.all()).extracting(FieldError::field).containsExactly("webhook.authorization");
-    }
-
-    @Test
-    void gatewaySettingsContainNoSecrets() {
-        ClusterSettings settings = declaration(
-                        "{'webhook': {" + HOOKS + ", 'authorization': 'Bearer it', 'hooks':"
-                                + " [{'name': 'ask', 'url': 'http://hooks/a', 'when': 'BEFORE', 'authorization': 'Bearer that'}]}}")
-                .settings();
-
-        assertThat(HoldfastJson.jsonMapper().writeValueAsString(settings.withoutHooks()))
-                .doesNotContain("Bearer");
-        assertThat(settings.withoutHooks().failover().map(FailoverPolicy::hooks))
-                .contains(List.of());
     }
 
     private static List<FieldError> check(String document) {

@@ -58,6 +58,10 @@ public record ClusterState(
         this(revision, regions, clusters, Optional.empty(), DisabledRegions.NONE);
     }
 
+    public ClusterState withClusters(Map<ClusterId, ClusterSnapshot> newClusters) {
+        return new ClusterState(revision, regions, newClusters, globalPause, off);
+    }
+
     /**
      * Returns the nearest direct or transitive dependency of {@code id} that is unavailable, if any. Dependencies that
      * are no longer declared are ignored.

@@ -125,18 +125,6 @@ public record ClusterSettings(
                 .build();
     }
 
-    /** Returns a copy without hooks and credentials, which contain secrets that only other services need. */
-    public ClusterSettings withoutHooks() {
-        return toBuilder()
-                .check(check.withAuthorization(Optional.empty()))
-                .restart(Optional.empty())
-                .postgresql(postgresql.map(
-                        settings -> settings.with(settings.failover().with(List.of()))))
-                .webhook(webhook.map(
-                        settings -> settings.withAuthorization(Optional.empty()).with(List.of())))
-                .build();
-    }
-
     /** Returns a copy with these failover hooks. Has no effect on a cluster without a primary. */
     public ClusterSettings withHooks(List<FailoverHook> hooks) {
         return toBuilder()

@@ -5,9 +5,9 @@ import dev.holdfast.gateway.RoleSettings;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.control.ControlPlaneShutdownSignal;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
+import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.routing.Locality;
-import dev.holdfast.platform.store.ClusterStateReplica;
 import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -19,15 +19,15 @@ public class StatusConfiguration {
 
     @Bean
     StatusController statusController(
-            ClusterStateReplica replica,
+            RoutingFeedClient feed,
             RoleSettings role,
             NodeActivity activity,
             ClusterForwardingRegistry registry,
             JsonMapper mapper,
             ControlPlaneShutdownSignal shutdown) {
         Supplier<StatusView> status = () -> StatusProjection.project(
-                role.routingState(replica.state()),
-                replica.isConnected(),
+                role.routingState(feed.state()),
+                feed.isConnected(),
                 activity.tableRevision(),
                 activity::nodeView,
                 registry::isInPanic);
@@ -35,20 +35,20 @@ public class StatusConfiguration {
     }
 
     @Bean
-    GatewayNodesController gatewayNodesController(ClusterStateReplica replica, NodeActivity activity) {
-        return new GatewayNodesController(replica::state, activity);
+    GatewayNodesController gatewayNodesController(RoutingFeedClient feed, NodeActivity activity) {
+        return new GatewayNodesController(feed::state, activity);
     }
 
     @Bean
     GatewayClustersController gatewayClustersController(
-            ClusterStateReplica replica,
+            RoutingFeedClient feed,
             RoleSettings role,
             LocalitySettings locality,
             RegionLatencyMonitor monitor,
             NodeActivity activity,
             ClusterForwardingRegistry registry) {
         return new GatewayClustersController(
-                () -> role.routingState(replica.state()),
+                () -> role.routingState(feed.state()),
                 activity,
                 registry,
                 new GatewayClustersController.GatewayLocation(

@@ -21,7 +21,7 @@ import java.util.Optional;
  * gateways.
  *
  * @param tableRevision the revision of the current routing table
- * @param storeReachable whether the cluster state store is reachable; if not, this is the last known state
+ * @param storeReachable whether a control service that reaches the store responds; if not, this is the last known state
  * @param globalPause if present, automatic failover is paused for all clusters
  */
 public record StatusView(

@@ -2,6 +2,7 @@ package dev.holdfast.gateway.control.apiproxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.api.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,12 @@ class UpstreamServiceTest {
     })
     void mapsPathToService(String path, UpstreamService expected) {
         assertThat(UpstreamService.forPath(path)).contains(expected);
+    }
+
+    @Test
+    void doesNotForwardTheRoutingFeed() {
+        assertThat(UpstreamService.forPath(RoutingUpdate.PATH)).isEmpty();
+        assertThat(UpstreamService.forPath(RoutingUpdate.PATH + "/gateways")).isEmpty();
     }
 
     @Test

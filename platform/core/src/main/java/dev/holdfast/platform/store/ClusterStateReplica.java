@@ -137,10 +137,15 @@ public final class ClusterStateReplica implements AutoCloseable {
         return connected;
     }
 
+    public Duration batchDelay() {
+        return batchDelay;
+    }
+
+    /** Stops following the store. A listener may call this method. */
     @Override
     public void close() {
         closed.countDown();
-        if (follower.getState() == Thread.State.NEW) {
+        if (follower.getState() == Thread.State.NEW || follower.equals(Thread.currentThread())) {
             return;
         }
         follower.interrupt();

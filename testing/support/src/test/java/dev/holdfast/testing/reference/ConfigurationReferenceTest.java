@@ -82,7 +82,7 @@ class ConfigurationReferenceTest {
     @Test
     void describesEverySetting() throws IOException {
         for (String module : SourceFile.modules()) {
-            for (String name : List.of("holdfast-defaults.yaml", "application.yaml")) {
+            for (String name : List.of("holdfast-defaults.yaml", "holdfast-store.yaml", "application.yaml")) {
                 Path file = SourceFile.ROOT
                         .resolve(module)
                         .resolve("src/main/resources")

@@ -34,7 +34,7 @@ public final class PostgresStoreFixture implements AutoCloseable {
     /** Migrates the database and opens the store. {@code properties} ({@code name=value}) override the defaults. */
     public static PostgresStoreFixture open(PostgresForTests.Database database, String... properties) {
         List<String> arguments = new ArrayList<>();
-        arguments.add("--spring.config.location=classpath:holdfast-defaults.yaml");
+        arguments.add("--spring.config.location=classpath:holdfast-defaults.yaml,classpath:holdfast-store.yaml");
         arguments.add("--spring.application.name=store-test");
         arguments.add("--spring.datasource.url=" + database.url());
         arguments.add("--spring.datasource.username=" + database.username());

@@ -1,0 +1,71 @@
+package dev.holdfast.gateway.feed;
+
+import dev.holdfast.api.RoutingPoll;
+import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.client.CallFailures;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+
+/**
+ * Sends polls to control services. It uses blocking I/O, so that parsing a snapshot never occupies an event loop.
+ * Thread-safe.
+ */
+public final class FeedTransport {
+
+    private static final int MAX_ERROR_BYTES = 4096;
+
+    private final Supplier<List<URI>> addresses;
+    private final Optional<String> token;
+
+    /** Ignores unknown fields, because control services may be upgraded before gateways. */
+    private final ObjectReader reader = HoldfastJson.jsonMapper()
+            .readerFor(RoutingUpdate.class)
+            .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /**
+     * Creates the transport.
+     *
+     * @param addresses supplies the current base URLs of the control services, in order of preference
+     * @param token the gateway's bearer token
+     */
+    public FeedTransport(Supplier<List<URI>> addresses, Optional<String> token) {
+        this.addresses = addresses;
+        this.token = token;
+    }
+
+    List<URI> addresses() {
+        return addresses.get();
+    }
+
+    /** Sends one poll. The timeout applies to the connection and to each read, so a large snapshot may take longer. */
+    RoutingUpdate send(URI address, RoutingPoll poll, Duration timeout) throws IOException {
+        URI url = URI.create(address.toString().replaceFirst("/+$", "") + RoutingUpdate.PATH + "?" + poll.query());
+        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
+        connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
+        connection.setInstanceFollowRedirects(false);
+        connection.setRequestProperty("Accept", "application/json");
+        token.ifPresent(value -> connection.setRequestProperty("Authorization", "Bearer " + value));
+        int status = connection.getResponseCode();
+        if (status != HttpURLConnection.HTTP_OK) {
+            try (InputStream body = connection.getErrorStream()) {
+                byte[] problem = body == null ? new byte[0] : body.readNBytes(MAX_ERROR_BYTES);
+                throw new IOException(CallFailures.describe(status, new String(problem, StandardCharsets.UTF_8)));
+            }
+        }
+        try (InputStream body = connection.getInputStream()) {
+            return reader.readValue(body);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.holdfast.gateway.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FeedStateTest {
+
+    private static final URI A = URI.create("http://a");
+    private static final URI B = URI.create("http://b");
+    private static final ClusterState CURRENT = state(10, "shop");
+
+    private final FeedState feed = new FeedState(CURRENT);
+
+    private static ClusterState state(long revision, String... clusters) {
+        return new ClusterState(
+                new Revision(revision),
+                List.of(),
+                Stream.of(clusters)
+                        .collect(Collectors.toMap(
+                                ClusterId::new,
+                                id -> ClusterState.ClusterSnapshot.of(
+                                        StoreFixtures.cluster(id), List.of(), List.of(), Optional.empty()))));
+    }
+
+    private static RoutingUpdate snapshot(ClusterState state) {
+        return new RoutingUpdate("stream", true, state, Set.of());
+    }
+
+    private static RoutingUpdate delta(ClusterState changed) {
+        return new RoutingUpdate("stream", false, changed, Set.of());
+    }
+
+    @Test
+    void appliesEachChangeOnceFromWhicheverSourceIsFirst() {
+        assertThat(feed.accept(A, snapshot(CURRENT), CURRENT)).isEmpty();
+        assertThat(feed.accept(B, snapshot(CURRENT), CURRENT)).isEmpty();
+
+        assertThat(feed.accept(B, delta(state(11, "blog")), CURRENT)).contains(state(11, "shop", "blog"));
+        assertThat(feed.accept(A, delta(state(11, "blog")), CURRENT)).isEmpty();
+        assertThat(feed.accept(
+                        A,
+                        new RoutingUpdate("stream", false, state(12), Set.of(new ClusterId("shop"))),
+                        state(11, "shop", "blog")))
+                .contains(state(12, "blog"));
+    }
+
+    @Test
+    void ignoresLaggingSourceAndAsksItForSnapshot() {
+        assertThat(feed.accept(B, snapshot(CURRENT), CURRENT)).isEmpty();
+        ClusterState newest =
+                feed.accept(A, snapshot(state(12, "blog")), CURRENT).orElseThrow();
+        feed.forget(A);
+
+        assertThat(feed.accept(B, delta(state(11)), newest)).isEmpty();
+        assertThat(feed.position(B).state()).isEqualTo(state(11, "shop"));
+        assertThat(feed.accept(B, delta(state(11)), newest)).isEmpty();
+        assertThat(feed.position(B)).isEqualTo(FeedState.Position.START);
+    }
+
+    @Test
+    void ignoresSnapshotThatWasOvertakenInFlight() {
+        assertThat(feed.accept(A, snapshot(state(11, "blog")), CURRENT)).isPresent();
+        feed.forget(A);
+
+        assertThat(feed.accept(B, snapshot(CURRENT), CURRENT)).isEmpty();
+    }
+
+    @Test
+    void followsRestoreToLowerOrSameRevision() {
+        assertThat(feed.accept(A, snapshot(state(10, "blog")), CURRENT)).contains(state(10, "blog"));
+        assertThat(feed.accept(A, snapshot(state(5, "wiki")), state(10, "blog")))
+                .contains(state(5, "wiki"));
+    }
+
+    @Test
+    void followsRestoreOnlyAfterOtherSourceStopsContradictingIt() {
+        assertThat(feed.accept(A, snapshot(CURRENT), CURRENT)).isEmpty();
+
+        assertThat(feed.accept(B, snapshot(state(10, "blog")), CURRENT)).isEmpty();
+        assertThat(feed.accept(B, snapshot(state(5, "blog")), CURRENT)).isEmpty();
+        assertThat(feed.accept(A, snapshot(state(5, "blog")), CURRENT)).contains(state(5, "blog"));
+    }
+}

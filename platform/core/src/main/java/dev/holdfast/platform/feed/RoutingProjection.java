@@ -1,0 +1,128 @@
+package dev.holdfast.platform.feed;
+
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.replication.PostgresSettings;
+import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.topology.SynchronizationHook;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Selects what gateways may know about a cluster. This is an allowlist: a setting that is not copied here has its
+ * default value on every gateway.
+ */
+final class RoutingProjection {
+
+    /** Routing depends only on whether a cluster has a synchronization hook. */
+    private static final SynchronizationHook ANY_SYNCHRONIZATION_HOOK =
+            new SynchronizationHook("/", Duration.ZERO, Duration.ZERO);
+
+    /** Routing depends only on whether a cluster fails over through webhooks. */
+    private static final WebhookSettings ANY_WEBHOOK = new WebhookSettings(
+            Optional.empty(),
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Duration.ZERO,
+            Optional.empty(),
+            FailoverPolicy.Timing.DEFAULT,
+            FailoverPolicy.Flapping.DEFAULT,
+            List.of());
+
+    private RoutingProjection() {}
+
+    static ClusterSnapshot of(ClusterSnapshot stored) {
+        Cluster cluster = stored.cluster();
+        return new ClusterSnapshot(
+                new Cluster(cluster.id(), settings(cluster.settings()), cluster.version()),
+                stored.nodes(),
+                stored.health(),
+                stored.primary().map(RoutingProjection::primary),
+                stored.spares().map(RoutingProjection::spares),
+                stored.traffic(),
+                stored.off());
+    }
+
+    private static ClusterSettings settings(ClusterSettings stored) {
+        return ClusterSettings.DEFAULT.toBuilder()
+                .redundancy(stored.redundancy())
+                .routes(stored.routes())
+                .protocol(stored.protocol())
+                .check(check(stored.check()))
+                .balancing(stored.balancing())
+                .retries(stored.retries())
+                .ejection(stored.ejection())
+                .limits(stored.limits())
+                .synchronization(stored.synchronization().map(_ -> ANY_SYNCHRONIZATION_HOOK))
+                .postgresql(stored.postgresql()
+                        .map(postgresql -> new PostgresSettings(FailoverPolicy.DEFAULT, postgresql.listeners())))
+                .webhook(stored.webhook().map(_ -> ANY_WEBHOOK))
+                .cache(stored.cache())
+                .mirror(stored.mirror())
+                .tls(stored.tls())
+                .build();
+    }
+
+    /** Hedging uses the timing and probes the path, whose query may hold a key. The status shows the dependencies. */
+    private static HealthCheck check(HealthCheck stored) {
+        HealthCheck defaults = HealthCheck.DEFAULT;
+        return new HealthCheck(
+                stored.type(),
+                stored.path().split("\\?", 2)[0],
+                defaults.expectedStatus(),
+                defaults.port(),
+                defaults.tlsVerify(),
+                stored.interval(),
+                stored.fastInterval(),
+                stored.timeout(),
+                defaults.rise(),
+                stored.fall(),
+                defaults.jitter(),
+                defaults.degradedAfter(),
+                defaults.authorization(),
+                defaults.http(),
+                defaults.tcp(),
+                defaults.certificate(),
+                defaults.grpc(),
+                defaults.redis(),
+                defaults.dns(),
+                defaults.heartbeat(),
+                defaults.flapDamping(),
+                stored.dependsOn(),
+                defaults.serverName(),
+                defaults.postgresql(),
+                Map.of());
+    }
+
+    private static ClusterPrimary primary(ClusterPrimary stored) {
+        return new ClusterPrimary(
+                stored.cluster(),
+                stored.record(),
+                stored.paused(),
+                stored.scheduled(),
+                HookRuns.NONE,
+                stored.version());
+    }
+
+    private static ClusterSpares spares(ClusterSpares stored) {
+        return new ClusterSpares(
+                stored.cluster(),
+                stored.epoch(),
+                stored.active(),
+                stored.shortfall(),
+                stored.paused(),
+                new PendingSpareWork(stored.pendingWork().takeovers(), List.of(), List.of()),
+                stored.version());
+    }
+}

@@ -1,0 +1,47 @@
+# Store defaults that the application.yaml of every control service imports. See docs/reference/configuration.md.
+spring:
+  datasource:
+    # PostgreSQL 14 or later.
+    url: ${HOLDFAST_STORE_URL:jdbc:postgresql://127.0.0.1:5432/holdfast}
+    # The control services need permission to create tables.
+    username: ${HOLDFAST_STORE_USERNAME:holdfast}
+    password: ${HOLDFAST_STORE_PASSWORD:}
+    hikari:
+      pool-name: store
+      # Per process. The change feed uses one more connection.
+      maximum-pool-size: 10
+      minimum-idle: 1
+      # Lets a service start while the store is down: the pool connects on first use, and migrations are deferred
+      # until the store is reachable.
+      initialization-fail-timeout: -1
+      # Milliseconds that a caller waits for a connection before the store is reported as unavailable.
+      connection-timeout: 3000
+      validation-timeout: 1000
+      keepalive-time: 30000
+      max-lifetime: 600000
+      idle-timeout: 300000
+      # Connection defaults, which URL parameters override. If the URL lists several hosts
+      # (jdbc:postgresql://a:5432,b:5432/holdfast), the driver connects to the current primary, also after a failover.
+      data-source-properties:
+        # Seconds, for each host.
+        connectTimeout: "3"
+        # Seconds. Limits how long a frozen store goes unnoticed.
+        socketTimeout: "10"
+        tcpKeepAlive: "true"
+        targetServerType: primary
+        # Seconds for which the driver caches the role of a host.
+        hostRecheckSeconds: "1"
+        ApplicationName: ${spring.application.name}
+  jpa:
+    open-in-view: false
+    hibernate:
+      ddl-auto: none
+    properties:
+      # Configured instead of queried from the database, so that a service can start while the store is down.
+      hibernate.boot.allow_jdbc_metadata_access: false
+      jakarta.persistence.database-product-name: PostgreSQL
+      jakarta.persistence.database-major-version: 14
+logging:
+  level:
+    # This logger only repeats the exception message as a warning.
+    org.hibernate.orm.jdbc.error: "off"

@@ -1,0 +1,108 @@
+package dev.holdfast.platform.feed;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.holdfast.api.RoutingPoll;
+import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StoreUnavailableException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Serves the routing feed of a store on a loopback port, in place of a control service. Accepts any token. */
+public final class RoutingFeedServer implements AutoCloseable {
+
+    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+    private static final Pattern QUERY = Pattern.compile("gateway=(.*)&applied=(.*)&stream=(.*)&after=(.*)");
+
+    static {
+        // Otherwise, delayed ACKs add 40 ms to a response.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
+
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final RoutingFeed feed;
+    private final HttpServer server;
+    private volatile boolean frozen;
+    private volatile Revision acknowledged = Revision.NONE;
+
+    public RoutingFeedServer(ClusterStateStore store) {
+        feed = new RoutingFeed(store, Optional.empty(), () -> UUID.randomUUID().toString(), System::nanoTime);
+        try {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.setExecutor(threads);
+        server.createContext(RoutingUpdate.PATH, this::handle);
+        server.start();
+    }
+
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /** Returns the revision that the last poll acknowledged. */
+    public Revision acknowledged() {
+        return acknowledged;
+    }
+
+    /** Stops responding, but keeps all connections open. */
+    public void freeze() {
+        frozen = true;
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        Matcher query = QUERY.matcher(exchange.getRequestURI().getQuery());
+        try (exchange) {
+            if (!query.matches()) {
+                exchange.sendResponseHeaders(400, -1);
+                return;
+            }
+            acknowledged = new Revision(Long.parseLong(query.group(2)));
+            respond(
+                    exchange,
+                    new RoutingPoll(
+                            query.group(1),
+                            acknowledged,
+                            query.group(3),
+                            new Revision(Long.parseLong(query.group(4)))));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void respond(HttpExchange exchange, RoutingPoll poll) throws IOException, InterruptedException {
+        try {
+            RoutingUpdate update = feed.poll(poll);
+            if (frozen) {
+                new CountDownLatch(1).await();
+            }
+            exchange.sendResponseHeaders(200, 0);
+            JSON.writeValue(exchange.getResponseBody(), update);
+        } catch (ProblemException | StoreUnavailableException e) {
+            exchange.sendResponseHeaders(503, -1);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+        feed.close();
+    }
+}

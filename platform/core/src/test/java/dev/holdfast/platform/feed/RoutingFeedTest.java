@@ -1,0 +1,336 @@
+package dev.holdfast.platform.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import dev.holdfast.api.RoutingPoll;
+import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.ClusterSpares;
+import dev.holdfast.model.replication.FailoverHook;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.replication.HookRuns;
+import dev.holdfast.model.replication.PendingSpareWork;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.SyncQuorum;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+class RoutingFeedTest {
+
+    private static final ClusterId SHOP = new ClusterId("shop");
+    private static final ClusterId BLOG = new ClusterId("blog");
+    private static final RoutingPoll FIRST_POLL = new RoutingPoll("gateway", Revision.NONE, "", Revision.NONE);
+
+    private final SwitchableStore store = new SwitchableStore();
+    private final AtomicLong skippedNanos = new AtomicLong();
+    private final RoutingFeed feed = new RoutingFeed(
+            store, Optional.empty(), () -> UUID.randomUUID().toString(), () -> System.nanoTime() + skippedNanos.get());
+
+    /** Counts transactions, can be replaced as by a restore, and can withhold change notifications. */
+    private static final class SwitchableStore implements ClusterStateStore {
+        private final AtomicInteger reads = new AtomicInteger();
+        private final AtomicLong restores = new AtomicLong();
+        private volatile InMemoryClusterStateStore current = new InMemoryClusterStateStore(InstantSource.system());
+        private volatile boolean silent;
+
+        @Override
+        public <T> T read(Function<? super StateView, ? extends T> query) {
+            reads.incrementAndGet();
+            return current.read(query);
+        }
+
+        @Override
+        public <T> T change(Function<? super StateChange, ? extends T> work) {
+            return current.change(work);
+        }
+
+        @Override
+        public <T> T dryRun(Function<? super StateChange, ? extends T> work) {
+            return current.dryRun(work);
+        }
+
+        @Override
+        public Revision awaitChangeAfter(Revision known, Duration timeout) throws InterruptedException {
+            Thread.sleep(5);
+            Revision latest = current.awaitChangeAfter(known, Duration.ZERO);
+            return silent ? known : latest;
+        }
+
+        @Override
+        public long connectionCount() {
+            return restores.get();
+        }
+    }
+
+    @BeforeEach
+    void declareShop() {
+        declare(store, SHOP);
+    }
+
+    @AfterEach
+    void close() {
+        feed.close();
+    }
+
+    private static void declare(ClusterStateStore target, ClusterId id) {
+        target.change(change -> {
+            change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
+                    .about(id));
+            return change.put(StoreFixtures.cluster(id.value()));
+        });
+    }
+
+    private static RoutingPoll after(RoutingUpdate update) {
+        return new RoutingPoll(
+                "gateway",
+                update.state().revision(),
+                update.stream(),
+                update.state().revision());
+    }
+
+    private RoutingUpdate snapshot() {
+        return await().ignoreException(ProblemException.class)
+                .until(() -> feed.poll(FIRST_POLL), RoutingUpdate::snapshot);
+    }
+
+    private RoutingUpdate next(RoutingUpdate last) {
+        return await().ignoreException(ProblemException.class)
+                .until(
+                        () -> feed.poll(after(last)),
+                        update -> update.snapshot()
+                                || !update.state()
+                                        .revision()
+                                        .equals(last.state().revision()));
+    }
+
+    @Test
+    void sendsSnapshotAndThenOnlyChangedAndDeletedClusters() {
+        RoutingUpdate snapshot = snapshot();
+        assertThat(snapshot.state().clusters()).containsOnlyKeys(SHOP);
+
+        declare(store, BLOG);
+        RoutingUpdate added = next(snapshot);
+        assertThat(added.snapshot()).isFalse();
+        assertThat(added.state().clusters()).containsOnlyKeys(BLOG);
+        assertThat(added.deleted()).isEmpty();
+
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "deleted")
+                    .about(SHOP));
+            change.delete(SHOP);
+            return true;
+        });
+        RoutingUpdate deleted = next(added);
+        assertThat(deleted.state().clusters()).isEmpty();
+        assertThat(deleted.deleted()).containsExactly(SHOP);
+    }
+
+    @Test
+    void pollsWithoutStoreTransaction() throws InterruptedException {
+        RoutingUpdate snapshot = snapshot();
+        int reads = store.reads.get();
+
+        RoutingUpdate unchanged = feed.poll(after(snapshot));
+
+        assertThat(unchanged)
+                .isEqualTo(new RoutingUpdate(
+                        snapshot.stream(), false, snapshot.state().withClusters(Map.of()), Set.of()));
+        assertThat(store.reads).hasValue(reads);
+    }
+
+    @Test
+    void sendsSnapshotForStreamOfAnotherReplica() throws InterruptedException {
+        Revision revision = snapshot().state().revision();
+
+        assertThat(feed.poll(new RoutingPoll("gateway", revision, "other", revision))
+                        .snapshot())
+                .isTrue();
+    }
+
+    @Test
+    void sendsSnapshotAfterRestoreToSameRevision() {
+        RoutingUpdate before = snapshot();
+        InMemoryClusterStateStore restored = new InMemoryClusterStateStore(InstantSource.system());
+        declare(restored, BLOG);
+        store.current = restored;
+        store.restores.incrementAndGet();
+
+        RoutingUpdate update = next(before);
+
+        assertThat(update.snapshot()).isTrue();
+        assertThat(update.state().revision()).isEqualTo(before.state().revision());
+        assertThat(update.state().clusters()).containsOnlyKeys(BLOG);
+    }
+
+    @Test
+    void rejectsSnapshotWhileLaggingOrAheadOfStore() {
+        var _ = snapshot();
+        store.silent = true;
+        declare(store, BLOG);
+        assertThatThrownBy(() -> feed.poll(FIRST_POLL))
+                .hasMessageContaining("revision 1, but the store is at revision 2");
+
+        store.current = new InMemoryClusterStateStore(InstantSource.system());
+        assertThatThrownBy(() -> feed.poll(FIRST_POLL))
+                .hasMessageContaining("revision 1, but the store is at revision 0");
+    }
+
+    @Test
+    void rejectsPollsBeforeReadingAndAfterLosingStore() {
+        store.current.startOutage();
+        assertThatThrownBy(() -> feed.poll(FIRST_POLL)).hasMessageContaining("cannot reach the state store");
+
+        store.current.endOutage();
+        RoutingUpdate snapshot = snapshot();
+        store.current.startOutage();
+        await().untilAsserted(() -> assertThatThrownBy(() -> feed.poll(after(snapshot)))
+                .hasMessageContaining("cannot reach the state store"));
+    }
+
+    @Test
+    void stopsReadingChangesWithoutPollsAndResumesWithSnapshot() {
+        RoutingUpdate before = snapshot();
+        skippedNanos.set(RoutingFeed.IDLE_TIMEOUT.multipliedBy(2).toNanos());
+        declare(store, BLOG);
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("routing-feed")));
+
+        RoutingUpdate update = next(before);
+
+        assertThat(update.snapshot()).isTrue();
+        assertThat(update.state().clusters()).containsOnlyKeys(SHOP, BLOG);
+    }
+
+    @Test
+    void listsBoundedAcknowledgmentsMostRecentFirst() {
+        AtomicLong nanos = new AtomicLong();
+        RoutingFeedController controller = new RoutingFeedController(feed, nanos::get);
+        for (int i = 0; i <= RoutingFeedController.MAX_GATEWAYS; i++) {
+            controller.acknowledge(new RoutingPoll("gateway-" + i, new Revision(1), "", Revision.NONE));
+        }
+        controller.acknowledge(new RoutingPoll("gateway-7", new Revision(2), "", Revision.NONE));
+        nanos.set(Duration.ofSeconds(3).toNanos());
+
+        assertThat(controller.acknowledgments())
+                .hasSize(RoutingFeedController.MAX_GATEWAYS)
+                .startsWith(
+                        new RoutingFeedController.Acknowledgment("gateway-7", new Revision(2), Duration.ofSeconds(3)))
+                .noneMatch(acknowledgment -> acknowledgment.gateway().equals("gateway-0"));
+    }
+
+    @Test
+    void controllerServesPollsAndRejectsInvalidParameters() throws Exception {
+        RoutingUpdate snapshot = snapshot();
+        MockMvc mvc = MockMvcBuilders.standaloneSetup(new RoutingFeedController(feed, System::nanoTime))
+                .setMessageConverters(new JacksonJsonHttpMessageConverter(HoldfastJson.jsonMapper()))
+                .build();
+
+        String body = mvc.perform(get(RoutingUpdate.PATH + "?" + FIRST_POLL.query()))
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
+
+        assertThat(HoldfastJson.jsonMapper().readValue(body, RoutingUpdate.class))
+                .isEqualTo(snapshot);
+        assertThat(mvc.perform(get(RoutingUpdate.PATH + "/gateways"))
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsString())
+                .contains("\"gateway\":\"gateway\",\"revision\":0");
+        assertThatThrownBy(() -> mvc.perform(get(RoutingUpdate.PATH + "?gateway=a&after=-1")))
+                .hasCauseInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void omitsEverySecret() {
+        String hooks = """
+                [{"name": "ask", "url": "http://h/SECRET", "when": "BEFORE", "authorization": "SECRET"}]""";
+        String secrets = """
+                {"check": {"path": "/up?key=SECRET", "authorization": "SECRET", "dependsOn": ["shop"],
+                           "http": {"headers": {"X-Key": "SECRET"}, "expectedHeaders": {"X-Key": "SECRET"},
+                                    "expectedText": "SECRET", "expectedPattern": "SECRET", "expectedJson": {"$.a": "SECRET"}},
+                           "tcp": {"send": "AUTH SECRET", "expect": "SECRET"},
+                           "postgresql": {"user": "SECRET", "query": "SELECT 'SECRET'", "expected": "SECRET"}},
+                 "synchronization": {"path": "/sync?key=SECRET"},
+                 "restart": {"url": "http://h/SECRET", "authorization": "SECRET"},
+                 "postgresql": {"failover": {"hooks": HOOKS}, "listeners": {"readWrite": 5000},
+                                "parameters": {"archive_command": "SECRET"}},
+                 "webhook": {"fence": "http://h/SECRET", "promote": "http://h/SECRET", "verify": "http://h/SECRET",
+                             "rejoin": "http://h/SECRET", "authorization": "SECRET", "hooks": HOOKS}}""";
+        JsonMapper json = HoldfastJson.jsonMapper();
+        ObjectNode document = json.valueToTree(ClusterSettings.DEFAULT);
+        document.setAll((ObjectNode) json.readTree(secrets.replace("HOOKS", hooks)));
+        HookRun run = new HookRun(
+                "f",
+                "ask",
+                FailoverHook.When.BEFORE,
+                HookRun.Outcome.STARTED,
+                ActiveFailover.Kind.SWITCHOVER,
+                1,
+                FailoverPhase.STEADY,
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.of("SECRET"));
+        PrimaryRecord record = PrimaryRecord.initial(new NodeId("db-1"), 1, SyncQuorum.NONE, Instant.EPOCH);
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.CLUSTER_DECLARED, "test", "declared")
+                    .about(BLOG));
+            change.put(new Cluster(BLOG, json.treeToValue(document, ClusterSettings.class), Revision.NONE));
+            change.put(
+                    ClusterSpares.none(BLOG).withPendingWork(new PendingSpareWork(List.of(), List.of(), List.of(run))));
+            return change.put(new ClusterPrimary(BLOG, record, Optional.empty(), Revision.NONE)
+                    .withHooks(HookRuns.NONE.with(List.of(run))));
+        });
+
+        String sent = json.writeValueAsString(snapshot());
+
+        assertThat(sent).doesNotContain("SECRET");
+        assertThat(json.readValue(sent, RoutingUpdate.class).state().clusters()).hasEntrySatisfying(BLOG, blog -> {
+            ClusterSettings settings = blog.cluster().settings();
+            assertThat(settings.check().path()).isEqualTo("/up");
+            assertThat(settings.check().dependsOn()).containsExactly(SHOP);
+            assertThat(settings.synchronization()).isPresent();
+            assertThat(settings.webhook()).isPresent();
+            assertThat(settings.postgresql().orElseThrow().listeners().readWrite())
+                    .contains(5000);
+            assertThat(blog.primary().map(ClusterPrimary::record)).contains(record);
+        });
+    }
+}

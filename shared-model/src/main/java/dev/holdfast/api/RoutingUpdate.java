@@ -1,0 +1,24 @@
+package dev.holdfast.api;
+
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.ClusterId;
+import java.util.Set;
+
+/**
+ * A response of the routing feed: a snapshot, or a delta from the revision that the poll named. It contains no secrets.
+ *
+ * @param stream identifies the sequence of states that this update belongs to; the next poll names it
+ * @param snapshot whether {@code state} has all clusters. A snapshot includes every change that was committed before
+ *     the poll arrived, so a lower revision than the gateway's means that the store was rolled back
+ * @param state the new state; in a delta, it has only the clusters that changed
+ * @param deleted the clusters that were deleted; empty in a snapshot
+ */
+public record RoutingUpdate(String stream, boolean snapshot, ClusterState state, Set<ClusterId> deleted) {
+
+    /** The path of the feed on every control service. */
+    public static final String PATH = "/api/v1/routing-feed";
+
+    public RoutingUpdate {
+        deleted = Set.copyOf(deleted);
+    }
+}
