@@ -31,9 +31,12 @@ x-holdfast: &holdfast
   mem_limit: 1g
   environment:
     HOLDFAST_ACCESS_SERVICETOKEN: $${service-token}
+    HOLDFAST_STORE_URL: jdbc:postgresql://store:5432/holdfast
+    HOLDFAST_STORE_PASSWORD: $${store-password}
   volumes:
     - &settings ./deploy/compose/application.yaml:/opt/holdfast/config/application.yaml:ro,z
     - &secrets secrets:/etc/holdfast/secrets:ro
+  networks: [default, store]
   depends_on:
     store: {condition: service_healthy}
 
@@ -71,7 +74,7 @@ services:
       - |
         generate-secrets /etc/holdfast/secrets
         cd /etc/holdfast/secrets
-        install -C -m 600 -- *-sha256 gateway-token store-password ../gateway-secrets
+        install -C -m 600 -- *-sha256 gateway-token ../gateway-secrets
         install -C -m 600 -- *-sha256 postgres-password ../database-secrets
     restart: "no"
     network_mode: none
@@ -84,6 +87,7 @@ services:
     <<: *database
     command: store /etc/holdfast/secrets/store-password
     volumes: [*secrets, "store:/var/lib/holdfast"]
+    networks: [store]
     healthcheck:
       <<: *healthcheck
       test: pg_isready
@@ -148,6 +152,8 @@ services:
       test: curl -fsS http://127.0.0.1:9000/actuator/health/readiness
     depends_on:
       declare: {condition: service_completed_successfully}
+    # The gateway reads the routing feed, and has no access to the store.
+    networks: [default]
     environment:
       HOLDFAST_ACCESS_SERVICETOKEN: $${gateway-token}
     volumes: [*settings, "gateway-secrets:/etc/holdfast/secrets:ro", "gateway:/var/lib/holdfast"]
@@ -180,6 +186,9 @@ services:
   web-2:
     <<: *web
     command: web-2 b 8080
+
+networks:
+  store:
 
 volumes:
   secrets:

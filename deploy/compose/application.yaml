@@ -3,9 +3,6 @@
 spring:
   config:
     import: configtree:/etc/holdfast/secrets/
-  datasource:
-    url: jdbc:postgresql://store:5432/holdfast
-    password: ${store-password}
 holdfast:
   access:
     tokens:

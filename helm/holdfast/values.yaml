@@ -156,7 +156,8 @@ pod:
     fsGroup: 10001
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile: {type: RuntimeDefault}
-  # More environment variables, such as JAVA_OPTS, and more volumes, such as certificates.
+  # More environment variables, such as JAVA_OPTS, and more volumes, such as certificates. The gateway gets these
+  # too, so put store credentials in the `pod` of health, failover and region.
   env: []
   volumes: []
   volumeMounts: []

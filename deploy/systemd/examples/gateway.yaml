@@ -3,9 +3,6 @@
 spring:
   config:
     import: configtree:${CREDENTIALS_DIRECTORY}/
-  datasource:
-    url: jdbc:postgresql://store:5432/holdfast
-    password: ${store-password}
 holdfast:
   access:
     service-token: ${gateway-token}

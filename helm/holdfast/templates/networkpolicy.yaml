@@ -39,7 +39,7 @@ spec:
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (concat $services $callers) "ports" (list "http")) }}
 {{- end }}
 {{- if not .Values.store.external.url }}
-  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" $services "ports" (list "postgres")) }}
+  {{- include "holdfast.networkPolicy" (dict "root" . "component" "store" "from" (without $services "gateway") "ports" (list "postgres")) }}
 {{- end }}
 {{- range $component := $agents }}
   {{- include "holdfast.networkPolicy" (dict "root" $ "component" $component "from" (append $services $component) "ports" (list "http" "postgres")) }}

@@ -76,7 +76,9 @@ container:
     {{- include "holdfast.secretEnv" (list "HOLDFAST_ACCESS_SERVICETOKEN" $auth $token) | nindent 4 }}
     {{- end }}
     {{- $store := $values.store.external }}
-    {{- if $store.url }}
+    {{- if eq .component "gateway" }}
+    {{- /* A gateway reads the routing feed, and has no access to the store. */}}
+    {{- else if $store.url }}
     - {name: HOLDFAST_STORE_URL, value: {{ quote $store.url }}}
     - {name: HOLDFAST_STORE_USERNAME, value: {{ quote $store.username }}}
     {{- include "holdfast.secretEnv" (list "HOLDFAST_STORE_PASSWORD" $store.existingSecret $store.passwordKey) | nindent 4 }}

@@ -64,7 +64,7 @@ public final class Services {
     /**
      * Creates the definitions.
      *
-     * @param storeEnvironment the variables with which a service connects to the store
+     * @param storeEnvironment the variables with which a control service connects to the store
      * @param postgresBinDir the directory with the PostgreSQL binaries for the agents
      * @param caches provides the launch arguments of each service
      */
@@ -297,8 +297,8 @@ public final class Services {
     }
 
     private Map<String, String> environment(Launch launch) throws IOException {
-        boolean isAgent = launch.service().equals(AGENT) || launch.service().equals(HOST_AGENT);
-        Map<String, String> environment = new HashMap<>(isAgent ? Map.of() : storeEnvironment);
+        boolean usesStore = List.of(REGION, HEALTH, FAILOVER).contains(launch.service());
+        Map<String, String> environment = new HashMap<>(usesStore ? storeEnvironment : Map.of());
         environment.put("SPRING_APPLICATION_JSON", JSON.writeValueAsString(settings(launch)));
         return environment;
     }

@@ -310,7 +310,7 @@ public final class DistributedSuite implements AutoCloseable {
     private Map<String, String> environment(String service, Map<String, Object> settings) {
         Map<String, String> environment = new HashMap<>();
         environment.put("SPRING_APPLICATION_JSON", JSON.writeValueAsString(settings));
-        if (!service.equals(Services.AGENT)) {
+        if (!service.equals(Services.AGENT) && !service.equals(Services.GATEWAY)) {
             environment.putAll(storeEnvironment);
         }
         return environment;

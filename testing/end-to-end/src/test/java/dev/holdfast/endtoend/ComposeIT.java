@@ -54,6 +54,12 @@ class ComposeIT {
     }
 
     private void assertGatewayIsConfined() throws Exception {
+        assertThat(shell.run("docker compose exec -T gateway ls /etc/holdfast/secrets")
+                        .lines())
+                .filteredOn(file -> !file.endsWith("-sha256"))
+                .containsExactly("gateway-token");
+        assertThat(shell.run("docker compose exec -T gateway sh -c 'env; cat config/application.yaml'"))
+                .doesNotContain("HOLDFAST_STORE", "jdbc:");
         assertThat(shell.run("docker compose exec -T db-1 ls /etc/holdfast/secrets")
                         .lines())
                 .filteredOn(file -> !file.endsWith("-sha256"))

@@ -214,6 +214,9 @@ class HelmInstallIT {
     }
 
     private void assertGatewayIsConfined() throws Exception {
+        assertThat(kubectl("exec deployment/holdfast-gateway -- env"))
+                .contains(secret("auth", "gateway-token"))
+                .doesNotContain("HOLDFAST_STORE", secret("auth", "store-password"), secret("auth", "service-token"));
         String curl = "exec deployment/holdfast-gateway -- bash -c 'curl -s -o /dev/null -w %{http_code}"
                 + " -H \"Authorization: Bearer $HOLDFAST_ACCESS_SERVICETOKEN\" ";
         assertThat(kubectl(curl + "-X PUT http://holdfast-region:9101/api/v1/regions/other'"))

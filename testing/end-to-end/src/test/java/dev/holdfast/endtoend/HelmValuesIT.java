@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the chart with Helm. Needs no cluster: Helm renders everything before it creates anything. */
 class HelmValuesIT {
@@ -106,6 +108,24 @@ class HelmValuesIT {
             String key = scope + "-token-sha256";
             assertThat(directory.resolve(key)).hasContent(secretValue(secret, key));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "--set store.external.url=jdbc:postgresql://store/holdfast,store.external.existingSecret=store"
+            })
+    void givesTheGatewayNoSecretButItsOwnToken(String values) throws Exception {
+        List<String> gateways = Stream.of(SHELL.run(TEMPLATE + values).split("\n---\n", -1))
+                .filter(manifest -> manifest.contains("\nkind: Deployment\n"))
+                .filter(manifest -> manifest.contains("name: holdfast-gateway\n"))
+                .toList();
+
+        assertThat(gateways).singleElement().asString().doesNotContain("HOLDFAST_STORE", "secretName");
+        assertThat(gateways.getFirst().lines().map(String::strip))
+                .filteredOn(line -> line.startsWith("key: ") && !line.endsWith("-sha256"))
+                .containsExactly("key: gateway-token");
     }
 
     private static String secretValue(String manifest, String key) {
