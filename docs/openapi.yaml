@@ -8118,7 +8118,72 @@ components:
           example: "shop-1"
           pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
           description: "Target node, if any."
-    OperationStep:
+    OperationView:
+      type: "object"
+      properties:
+        id:
+          type: "string"
+          format: "uuid"
+          description: "Operation ID."
+        type:
+          type: "string"
+          description: "Operation type, such as `DRAIN`, `MAINTENANCE`, `ENABLE`, `RESTART` or `ROLLING_RESTART`."
+        cluster:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Cluster ID. Absent if the operation does not act on a cluster."
+        node:
+          type: "string"
+          example: "shop-1"
+          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+          description: "Target node. Absent for an operation on a cluster."
+        state:
+          type: "string"
+          enum:
+          - "RUNNING"
+          - "WAITING_FOR_OPERATOR"
+          - "CANCELLING"
+          - "SUCCEEDED"
+          - "FAILED"
+          - "CANCELLED"
+          description: "Current state. `WAITING_FOR_OPERATOR` requires a confirmation."
+        progressPercent:
+          type: "integer"
+          format: "int32"
+          description: "Percentage of steps completed."
+        cancellable:
+          type: "boolean"
+          description: "Whether the operation can be canceled now."
+        parameters:
+          type: "object"
+          additionalProperties: {}
+          description: "Options with which the operation was started."
+        steps:
+          type: "array"
+          items:
+            $ref: "#/components/schemas/OperationViewStep"
+          description: "Steps in execution order."
+        startedBy:
+          type: "string"
+          description: "User or service that started it."
+        startedAt:
+          type: "string"
+          format: "date-time"
+          description: "Start time."
+        endedAt:
+          type: "string"
+          format: "date-time"
+          description: "End time. Absent until it has ended."
+        outcome:
+          type: "string"
+          description: "Human-readable result."
+        version:
+          type: "integer"
+          format: "int64"
+          example: 42
+          description: "Revision of the last change to this resource."
+    OperationViewStep:
       type: "object"
       properties:
         kind:
@@ -8149,77 +8214,6 @@ components:
         detail:
           type: "string"
           description: "Human-readable progress."
-    OperationView:
-      type: "object"
-      properties:
-        id:
-          type: "string"
-          format: "uuid"
-          description: "Operation ID."
-        type:
-          type: "string"
-          enum:
-          - "DRAIN"
-          - "MAINTENANCE"
-          - "ENABLE"
-          - "ROLLING_RESTART"
-          - "RESTART"
-          description: "Operation type."
-        cluster:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Cluster ID."
-        node:
-          type: "string"
-          example: "shop-1"
-          pattern: "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
-          description: "Target node. Absent for an operation on a cluster."
-        state:
-          type: "string"
-          enum:
-          - "RUNNING"
-          - "WAITING_FOR_OPERATOR"
-          - "CANCELLING"
-          - "SUCCEEDED"
-          - "FAILED"
-          - "CANCELLED"
-          description: "Current state. `WAITING_FOR_OPERATOR` requires a confirmation."
-        progressPercent:
-          type: "integer"
-          format: "int32"
-          description: "Percentage of steps completed."
-        cancellable:
-          type: "boolean"
-          description: "Whether the operation can be canceled now."
-        parameters:
-          type: "object"
-          additionalProperties: {}
-          description: "Options with which the operation was started."
-        steps:
-          type: "array"
-          items:
-            $ref: "#/components/schemas/OperationStep"
-          description: "Steps in execution order."
-        startedBy:
-          type: "string"
-          description: "User or service that started it."
-        startedAt:
-          type: "string"
-          format: "date-time"
-          description: "Start time."
-        endedAt:
-          type: "string"
-          format: "date-time"
-          description: "End time. Absent until it has ended."
-        outcome:
-          type: "string"
-          description: "Human-readable result."
-        version:
-          type: "integer"
-          format: "int64"
-          example: 42
-          description: "Revision of the last change to this resource."
     PageApplicationView:
       type: "object"
       properties:

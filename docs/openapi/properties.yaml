@@ -767,18 +767,10 @@ OperationPlanViewPlannedStep:
   kind: Action, such as `drain`.
   node: Target node, if any.
 
-OperationStep:
-  kind: Action, such as `drain`.
-  node: Target node, if any.
-  state: Current state of the step.
-  startedAt: Start time. Absent until the step starts.
-  endedAt: End time. Absent until it has ended.
-  detail: Human-readable progress.
-
 OperationView:
   id: Operation ID.
-  type: Operation type.
-  cluster: Cluster ID.
+  type: Operation type, such as `DRAIN`, `MAINTENANCE`, `ENABLE`, `RESTART` or `ROLLING_RESTART`.
+  cluster: Cluster ID. Absent if the operation does not act on a cluster.
   node: Target node. Absent for an operation on a cluster.
   state: Current state. `WAITING_FOR_OPERATOR` requires a confirmation.
   progressPercent: Percentage of steps completed.
@@ -790,6 +782,14 @@ OperationView:
   endedAt: End time. Absent until it has ended.
   outcome: Human-readable result.
   version: Revision of the last change to this resource.
+
+OperationViewStep:
+  kind: Action, such as `drain`.
+  node: Target node, if any.
+  state: Current state of the step.
+  startedAt: Start time. Absent until the step starts.
+  endedAt: End time. Absent until it has ended.
+  detail: Human-readable progress.
 
 Page:
   items: Items on this page.

@@ -24,6 +24,8 @@ class ArchitectureTest {
                     // Converts parameters between records and maps.
                     "tools.jackson..",
                     "dev.holdfast.api..",
+                    "dev.holdfast.platform.operation",
+                    "dev.holdfast.platform.store.operation",
                     "dev.holdfast.model..",
                     "dev.holdfast.failover.operation..");
 

@@ -198,7 +198,10 @@ CREATE INDEX journal_type ON journal (type, revision);
 CREATE TABLE operation (
     id uuid PRIMARY KEY,
     type text NOT NULL,
-    cluster_id text COLLATE "C" NOT NULL,
+    subject_kind text NOT NULL,
+    subject_name text COLLATE "C" NOT NULL,
+    locks jsonb NOT NULL,
+    parent_id uuid,
     node_id text COLLATE "C",
     state text NOT NULL
         CHECK (state IN ('RUNNING', 'WAITING_FOR_OPERATOR', 'CANCELLING', 'SUCCEEDED', 'FAILED', 'CANCELLED')),
@@ -212,10 +215,17 @@ CREATE TABLE operation (
     version bigint NOT NULL UNIQUE CHECK (version > 0)
 );
 COMMENT ON TABLE operation IS
-    'Long-running operations, kept until retention deletes them. Written by failover-service.';
-CREATE UNIQUE INDEX operation_one_active_per_cluster ON operation (cluster_id) WHERE active;
-CREATE INDEX operation_cluster ON operation (cluster_id, version);
+    'Long-running operations, retained after their subject is deleted. Run by the service that registered the type.';
+CREATE INDEX operation_state ON operation (state);
+CREATE INDEX operation_subject ON operation (subject_kind, subject_name, version);
 CREATE INDEX operation_ended_at ON operation (ended_at) WHERE NOT active;
+
+CREATE TABLE operation_schedule (
+    name text COLLATE "C" PRIMARY KEY,
+    scheduled_until timestamptz NOT NULL
+);
+COMMENT ON TABLE operation_schedule IS
+    'The time up to which each cron schedule has been handled. Written by the service that owns the schedule.';
 
 CREATE TABLE lease (
     name text COLLATE "C" PRIMARY KEY,

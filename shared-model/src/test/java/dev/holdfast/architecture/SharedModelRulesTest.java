@@ -42,7 +42,6 @@ class SharedModelRulesTest {
             "dev.holdfast.model.topology",
             "dev.holdfast.model.health",
             "dev.holdfast.model.journal",
-            "dev.holdfast.model.operation",
             "dev.holdfast.model.routing");
 
     @ArchTest

@@ -10,11 +10,6 @@ import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
@@ -36,7 +31,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Minimal valid values that have not been stored. */
 public final class StoreFixtures {
@@ -109,38 +103,5 @@ public final class StoreFixtures {
         Duration failedFor = up ? Duration.ZERO : Duration.ofMillis(750);
         return new NodeOpinion(
                 new ObserverId(observer), new NodeId(node), opinion, SOME_TIME, evidence, falls, failedFor);
-    }
-
-    /** Returns a RUNNING operation whose ID is derived from {@code number}. */
-    public static Operation operation(long number, String cluster) {
-        return new Operation(
-                new OperationId(new UUID(0, number)),
-                OperationType.ROLLING_RESTART,
-                new ClusterId(cluster),
-                Optional.empty(),
-                OperationState.RUNNING,
-                Map.of("maxUnavailable", 1, "reason", "a new version"),
-                List.of(OperationStep.pending("drain", new NodeId("node-1"))),
-                "tester",
-                SOME_TIME.plusSeconds(number),
-                Optional.empty(),
-                Optional.empty(),
-                Revision.NONE);
-    }
-
-    public static Operation ended(Operation operation, Instant at) {
-        return new Operation(
-                operation.id(),
-                operation.type(),
-                operation.cluster(),
-                operation.node(),
-                OperationState.SUCCEEDED,
-                operation.parameters(),
-                operation.steps(),
-                operation.startedBy(),
-                operation.startedAt(),
-                Optional.of(at),
-                Optional.of("all nodes restarted"),
-                operation.version());
     }
 }

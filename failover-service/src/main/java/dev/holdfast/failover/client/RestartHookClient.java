@@ -3,7 +3,7 @@ package dev.holdfast.failover.client;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.failover.operation.Action;
 import dev.holdfast.failover.operation.OperationObservations.RestartResult;
-import dev.holdfast.model.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.web.WriteRequest;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,9 @@
 package dev.holdfast.failover.command;
 
-import dev.holdfast.failover.operation.OperationTimeouts;
+import dev.holdfast.platform.store.operation.OperationId;
+import io.swagger.v3.oas.models.media.StringSchema;
 import java.util.UUID;
+import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -9,8 +11,12 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class CommandConfiguration {
 
+    static {
+        SpringDocUtils.getConfig().replaceWithSchema(OperationId.class, new StringSchema().format("uuid"));
+    }
+
     @Bean
-    OperationCommands operationCommands(OperationTimeouts operationTimeouts) {
-        return new OperationCommands(operationTimeouts, UUID::randomUUID);
+    OperationCommands operationCommands() {
+        return new OperationCommands(UUID::randomUUID);
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.failover.command;
 
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationType;
+import dev.holdfast.failover.operation.OperationType;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.operation.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +25,9 @@ public record OperationPlanView(
 
     static OperationPlanView of(Operation planned) {
         return new OperationPlanView(
-                planned.type(),
-                planned.cluster(),
-                planned.node(),
+                OperationType.valueOf(planned.type()),
+                planned.subject().cluster().orElseThrow(),
+                planned.subject().node(),
                 planned.parameters(),
                 planned.steps().stream()
                         .map(step -> new PlannedStep(step.kind(), step.node()))

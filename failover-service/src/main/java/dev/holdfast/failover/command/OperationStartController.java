@@ -1,9 +1,8 @@
 package dev.holdfast.failover.command;
 
-import dev.holdfast.api.OperationView;
 import dev.holdfast.failover.operation.OperationParameters;
 import dev.holdfast.failover.operation.OperationSpec;
-import dev.holdfast.model.operation.OperationType;
+import dev.holdfast.failover.operation.OperationType;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;

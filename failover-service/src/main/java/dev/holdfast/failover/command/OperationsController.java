@@ -1,16 +1,17 @@
 package dev.holdfast.failover.command;
 
-import dev.holdfast.api.OperationView;
 import dev.holdfast.api.Page;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.failover.operation.Trigger;
+import dev.holdfast.failover.operation.StepKind;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.platform.operation.Operations;
 import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
 import dev.holdfast.platform.web.Caller;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
@@ -26,6 +27,7 @@ import jakarta.validation.constraints.Min;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -44,12 +46,10 @@ import org.springframework.web.bind.annotation.RestController;
 class OperationsController {
 
     private final ClusterStateStore store;
-    private final OperationCommands commands;
     private final WriteExecutor writes;
 
-    OperationsController(ClusterStateStore store, OperationCommands commands, WriteExecutor writes) {
+    OperationsController(ClusterStateStore store, WriteExecutor writes) {
         this.store = store;
-        this.commands = commands;
         this.writes = writes;
     }
 
@@ -78,7 +78,7 @@ class OperationsController {
     @Operation(operationId = "getOperation", summary = "Get an operation")
     @ApiResponse(responseCode = "200", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<OperationView> operation(@PathVariable OperationId id) {
-        dev.holdfast.model.operation.Operation operation = store.read(view -> commands.requireOperation(view, id));
+        dev.holdfast.platform.store.operation.Operation operation = store.read(view -> Operations.require(view, id));
         return ResponseEntity.ok().eTag(VersionTag.of(operation.version())).body(OperationView.of(operation));
     }
 
@@ -88,7 +88,8 @@ class OperationsController {
             are changed.""")
     @ApiResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = OperationView.class)))
     ResponseEntity<?> cancel(@PathVariable OperationId id, WriteRequest request) {
-        return applyTrigger(request, "", id, new Trigger.Cancel(Caller.current().name()));
+        String caller = Caller.current().name();
+        return apply(request, "", id, change -> Operations.cancel(change, id, caller));
     }
 
     @PostMapping("/{id}/confirm")
@@ -102,17 +103,22 @@ class OperationsController {
             @Valid @RequestBody(required = false) @Nullable ConfirmRequest body,
             WriteRequest request) {
         ConfirmRequest confirmed = body == null ? ConfirmRequest.EMPTY : body;
-        return applyTrigger(
-                request, confirmed, id, new Trigger.Confirm(Caller.current().name(), confirmed.node()));
+        Optional<String> step = confirmed.node().map(StepKind.RESTART::stepId);
+        String caller = Caller.current().name();
+        return apply(request, confirmed, id, change -> Operations.confirm(change, id, step, caller));
     }
 
-    private ResponseEntity<?> applyTrigger(WriteRequest request, Object body, OperationId id, Trigger trigger) {
+    private ResponseEntity<?> apply(
+            WriteRequest request,
+            Object body,
+            OperationId id,
+            Function<StateChange, dev.holdfast.platform.store.operation.Operation> command) {
         return writes.execute(request, Optional.of(body), change -> {
             request.preconditions()
                     .require(
                             "operation " + id,
-                            Optional.of(commands.requireOperation(change, id).version()));
-            OperationView view = OperationView.of(commands.applyTrigger(change, id, trigger));
+                            Optional.of(Operations.require(change, id).version()));
+            OperationView view = OperationView.of(command.apply(change));
             return request.dryRun() ? ResponseEntity.ok(view) : accepted(view);
         });
     }

@@ -23,7 +23,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -116,10 +115,5 @@ class FailoverConfiguration {
             FailoverSettings settings,
             FailoverMetrics metrics) {
         return SpareReconciler.controller(runtime, replica, clients, settings.timings(), metrics);
-    }
-
-    /** Returns a lease holder name that is unique among replicas and identifies this process to an operator. */
-    static String leaseHolder() {
-        return "failover-service " + ProcessHandle.current().pid() + " " + UUID.randomUUID();
     }
 }

@@ -11,14 +11,14 @@ import dev.holdfast.discovery.ServiceId;
 import dev.holdfast.failover.client.AdminStateClient;
 import dev.holdfast.failover.client.NodeProbeClient;
 import dev.holdfast.failover.client.RestartHookClient;
-import dev.holdfast.failover.operation.OperationTimeouts;
 import dev.holdfast.failover.primary.FailoverCommands;
 import dev.holdfast.failover.runner.ActionExecutor;
-import dev.holdfast.failover.runner.OperationLoop;
-import dev.holdfast.failover.runner.OperationMetrics;
-import dev.holdfast.failover.runner.OperationReconciler;
-import dev.holdfast.platform.store.ClusterStateStore;
-import dev.holdfast.platform.store.Leases;
+import dev.holdfast.platform.operation.OperationEngine;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.operation.OperationId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,21 +34,11 @@ import org.springframework.web.client.RestClient;
 @EnableConfigurationProperties({OperationSettings.class, AccessSettings.class})
 class OperationConfiguration {
 
-    @Bean
-    OperationTimeouts operationLimits(OperationSettings settings) {
-        return settings.limits();
-    }
-
     /** Uses one virtual thread per call. The total number of running steps bounds the thread count. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService operationCalls() {
         return Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("operation-call-", 0).factory());
-    }
-
-    @Bean
-    OperationMetrics operationMetrics(MeterRegistry registry) {
-        return new OperationMetrics(registry);
     }
 
     @Bean
@@ -59,7 +49,7 @@ class OperationConfiguration {
             AccessSettings access,
             ExecutorService operationCalls,
             FailoverCommands failoverCommands,
-            OperationMetrics metrics) {
+            MeterRegistry meters) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
         return new ActionExecutor(
                 new ActionExecutor.Clients(
@@ -76,32 +66,23 @@ class OperationConfiguration {
                 settings.timings(),
                 operationCalls,
                 System::nanoTime,
-                metrics);
+                meters);
     }
 
     @Bean
-    OperationReconciler operationReconciler(
-            ClusterStateStore store,
-            Leases leases,
+    Controller<OperationId> operationController(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
             ActionExecutor actions,
-            OperationSettings settings,
-            OperationMetrics metrics) {
-        return new OperationReconciler(
-                new OperationReconciler.SharedState(store, leases),
-                actions,
-                settings.limits(),
-                settings.timings(),
-                FailoverConfiguration.leaseHolder(),
-                System::nanoTime,
-                metrics);
-    }
-
-    @Bean(initMethod = "start")
-    OperationLoop operationLoop(ClusterStateStore store, OperationReconciler reconciler, OperationSettings settings) {
-        return new OperationLoop(
-                store,
-                reconciler,
-                settings.timings(),
-                Thread.ofPlatform().name("operations").factory());
+            OperationSettings settings) {
+        OperationEngine engine = new OperationEngine(
+                runtime,
+                () -> replica.state().revision(),
+                new OperationEngine.Options("failover-service", settings.tickInterval(), settings.resumeGrace()),
+                actions.handlers(settings.limits()));
+        Controller<OperationId> controller = runtime.controller(
+                new ControllerOptions("operations", 2, settings.leaseTimeToLive(), settings.retryDelay()), engine);
+        replica.onChange(_ -> controller.wakeAll());
+        return controller;
     }
 }

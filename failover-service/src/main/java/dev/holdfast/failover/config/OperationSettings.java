@@ -70,8 +70,7 @@ public record OperationSettings(
     }
 
     OperationTimeouts limits() {
-        return new OperationTimeouts(
-                commandTimeout, peersTimeout, restartTimeout, confirmationTimeout, healthyTimeout, resumeGrace);
+        return new OperationTimeouts(commandTimeout, peersTimeout, restartTimeout, confirmationTimeout, healthyTimeout);
     }
 
     OperationTimings timings() {

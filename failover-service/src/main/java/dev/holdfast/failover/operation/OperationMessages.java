@@ -3,51 +3,32 @@ package dev.holdfast.failover.operation;
 import dev.holdfast.failover.operation.OperationObservations.GatewayResult;
 import dev.holdfast.failover.operation.OperationObservations.RestartResult;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
-import dev.holdfast.model.operation.StepState;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Builds the status messages of steps and operations, with the relevant values and remedies. */
 final class OperationMessages {
 
     private OperationMessages() {}
 
-    static String displayName(OperationType type) {
-        String name = type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    }
-
-    /** Returns a title such as {@code "Drain of node-1 in shop"}. */
-    static String title(Operation operation) {
-        return operation
-                .node()
-                .map(node -> "%s of %s in %s".formatted(displayName(operation.type()), node, operation.cluster()))
-                .orElseGet(() -> "%s of %s".formatted(displayName(operation.type()), operation.cluster()));
-    }
-
-    static String stepDetail(StepTransition transition, StepContext context) {
+    static String stepDetail(StepTransition transition, NodeStep context) {
         NodeId id = context.nodeId();
         return switch (transition.guard()) {
             case NODE_DELETED -> id + " was deleted.";
-            case NOT_NEEDED, STOPPING, STOPPING_AS_PRIMARY ->
+            case STOPPING, STOPPING_AS_PRIMARY ->
                 "Skipped because the operation is stopping: " + transition.reason() + ".";
             case STOPPING_BEFORE_CONFIRMATION ->
                 "The operation is stopping. The restart of %s was not confirmed, so it must pass its health checks."
                         .formatted(id);
-            case CAN_START -> startedDetail(context);
             case ENOUGH_PEERS ->
                 "%d other nodes are serving traffic (%d required)."
                         .formatted(context.peersInService(), context.peersNeeded());
@@ -59,7 +40,6 @@ final class OperationMessages {
                         .formatted(context.snapshot().gateways().size(), id);
             case RESTART_COMPLETED -> "The restart hook reported that the old process exited.";
             case RESTART_REJECTED -> "The restart hook rejected the request: " + lastRestartResult(context);
-            case CONFIRMED -> "Confirmed by " + operator(context.snapshot().trigger()) + ".";
             case CHECKS_PASSED ->
                 "%s passed %d consecutive health checks since its restart."
                         .formatted(
@@ -94,17 +74,17 @@ final class OperationMessages {
         };
     }
 
-    private static String startedDetail(StepContext context) {
+    static String startedDetail(NodeStep context) {
         if (context.kind() == StepKind.RESTART && context.restartHook().isEmpty()) {
             return ("Restart %s now, then confirm with POST /api/v1/operations/%s/confirm. The cluster has no restart"
                             + " hook, so this step waits up to %s for an operator.")
-                    .formatted(context.nodeId(), context.snapshot().operation().id(), format(context.timeout()));
+                    .formatted(context.nodeId(), context.operation().id(), format(context.timeout()));
         }
         return "Waiting up to %s %s."
                 .formatted(format(context.timeout()), context.kind().waitDescription());
     }
 
-    private static String timeoutDetail(StepContext context) {
+    private static String timeoutDetail(NodeStep context) {
         NodeId id = context.nodeId();
         String timeout = format(context.timeout());
         return switch (context.kind()) {
@@ -145,12 +125,12 @@ final class OperationMessages {
         };
     }
 
-    private static String tooFewPeers(StepContext context, String timeout) {
+    private static String tooFewPeers(NodeStep context, String timeout) {
         return "Only %d other nodes were serving traffic after %s (%d required); %s was left unchanged."
                 .formatted(context.peersInService(), timeout, context.peersNeeded(), context.nodeId());
     }
 
-    private static String adminStateNotStored(StepContext context, String timeout) {
+    private static String adminStateNotStored(NodeStep context, String timeout) {
         return "The admin state change was not stored within %s: %s."
                 .formatted(
                         timeout,
@@ -160,7 +140,7 @@ final class OperationMessages {
                                 .getOrDefault(context.nodeId(), "no response yet"));
     }
 
-    private static String lastRejection(StepContext context) {
+    private static String lastRejection(NodeStep context) {
         return context.snapshot()
                 .observations()
                 .failedCommands()
@@ -168,7 +148,7 @@ final class OperationMessages {
     }
 
     /** Lists every gateway that still has requests or connections to the node, or does not respond. */
-    private static String drainTimeoutDetail(StepContext context, String timeout) {
+    private static String drainTimeoutDetail(NodeStep context, String timeout) {
         Map<String, GatewayResult> results =
                 context.snapshot().observations().gateways().getOrDefault(context.nodeId(), Map.of());
         int requests = 0;
@@ -206,7 +186,7 @@ final class OperationMessages {
         return "After %s, %s: %s.".formatted(timeout, remaining, gatewayDetails);
     }
 
-    private static String noTraffic(StepContext context, String timeout) {
+    private static String noTraffic(NodeStep context, String timeout) {
         Optional<NodeHealth> health = context.clusterSnapshot().healthOf(context.nodeId());
         return "%s is not receiving traffic after %s: its phase is %s and its health is %s."
                 .formatted(
@@ -224,19 +204,9 @@ final class OperationMessages {
                                 .orElse("not determined yet"));
     }
 
-    static String outcome(OperationProgress progress, OperationState to) {
-        return switch (to) {
-            case SUCCEEDED -> succeeded(progress);
-            case CANCELLED -> "Canceled on request. " + describeNodes(progress);
-            case FAILED -> failures(progress.steps()) + " " + describeNodes(progress);
-            case RUNNING, WAITING_FOR_OPERATOR, CANCELLING ->
-                throw new IllegalArgumentException(to + " is not a final operation state");
-        };
-    }
-
-    private static String succeeded(OperationProgress progress) {
-        List<OperationStep> steps = progress.steps();
-        if (progress.snapshot().operation().type() != OperationType.ROLLING_RESTART) {
+    static String succeeded(NodeOperationRules rules) {
+        List<OperationStep> steps = rules.graph().steps();
+        if (rules.type() != OperationType.ROLLING_RESTART) {
             return steps.isEmpty()
                     ? "There was nothing to do."
                     : steps.getLast().detail();
@@ -253,27 +223,19 @@ final class OperationMessages {
         return "%d nodes were restarted one zone at a time and are serving traffic.".formatted(restarted);
     }
 
-    private static String failures(List<OperationStep> steps) {
-        return steps.stream()
-                .filter(step -> step.state() == StepState.FAILED)
-                .map(step -> "Step %s of %s failed: %s"
-                        .formatted(step.kind(), step.node().map(NodeId::value).orElse("the cluster"), step.detail()))
-                .collect(Collectors.joining(" "));
-    }
-
     /** Describes the state of each modified node and lists the unmodified nodes. */
-    private static String describeNodes(OperationProgress progress) {
+    static String describeNodes(NodeOperationRules rules) {
         Map<NodeId, Boolean> touched = new LinkedHashMap<>();
-        for (OperationStep step : progress.steps()) {
+        for (OperationStep step : rules.graph().steps()) {
             boolean modified =
-                    !StepKind.of(step).isFirstStepOfNode() && step.startedAt().isPresent();
+                    !StepKind.isFirstStepOfNode(step) && step.startedAt().isPresent();
             step.node().ifPresent(node -> touched.merge(node, modified, Boolean::logicalOr));
         }
         List<String> sentences = new ArrayList<>();
         List<String> untouched = new ArrayList<>();
         touched.forEach((id, modified) -> {
             if (modified) {
-                sentences.add(describeNodes(progress, id));
+                sentences.add(describeNodes(rules, id));
             } else {
                 untouched.add(id.value());
             }
@@ -284,8 +246,8 @@ final class OperationMessages {
         return String.join(" ", sentences);
     }
 
-    private static String describeNodes(OperationProgress progress, NodeId id) {
-        Optional<Node> node = progress.node(id);
+    private static String describeNodes(NodeOperationRules rules, NodeId id) {
+        Optional<Node> node = rules.node(id);
         if (node.isEmpty()) {
             return id + " was deleted.";
         }
@@ -297,7 +259,7 @@ final class OperationMessages {
         };
     }
 
-    private static String lastRestartResult(StepContext context) {
+    private static String lastRestartResult(NodeStep context) {
         RestartResult result = context.snapshot()
                 .observations()
                 .restarts()
@@ -310,16 +272,8 @@ final class OperationMessages {
         };
     }
 
-    private static String adminState(StepContext context) {
+    private static String adminState(NodeStep context) {
         return context.node().map(node -> node.adminState().name()).orElse("deleted");
-    }
-
-    private static String operator(Trigger trigger) {
-        return switch (trigger) {
-            case Trigger.Confirm confirm -> confirm.operator();
-            case Trigger.Cancel cancel -> cancel.operator();
-            case Trigger.Tick tick -> throw new IllegalArgumentException("a tick has no operator");
-        };
     }
 
     private static String format(Duration duration) {

@@ -2,13 +2,12 @@ package dev.holdfast.failover.operation;
 
 import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -94,9 +93,7 @@ public sealed interface OperationPlan {
         }
         List<OperationStep> steps = new ArrayList<>();
         for (Node node : nodes) {
-            for (StepKind kind : stepKinds(spec.type(), node)) {
-                steps.add(OperationStep.pending(kind.externalName(), node.id()));
-            }
+            steps.addAll(StepKind.sequence(node.id(), stepKinds(spec.type(), node)));
         }
         boolean takesNodesOut = StepKind.of(steps.getFirst()) == StepKind.AWAIT_PEERS;
         return takesNodesOut ? checkCapacity(spec, clusterSnapshot, nodes.getFirst(), steps) : new Ready(steps);

@@ -1,7 +1,8 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.model.operation.OperationType;
+import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,4 +10,10 @@ import java.util.Optional;
  *
  * @param node the target node; empty for the whole cluster
  */
-public record OperationSpec(OperationType type, Optional<NodeId> node, OperationParameters parameters) {}
+public record OperationSpec(OperationType type, Optional<NodeId> node, OperationParameters parameters) {
+
+    /** Returns the lock of operations that change the cluster's nodes. It also excludes switchovers by operators. */
+    public static List<String> locks(ClusterId cluster) {
+        return List.of("nodes/" + cluster);
+    }
+}

@@ -10,13 +10,10 @@ import java.time.Duration;
  * @param restartTimeout how long to wait for a node to restart, and again for it to pass its health checks
  * @param confirmationTimeout how long to wait for an operator to confirm a manual restart
  * @param healthyTimeout how long to wait for an enabled node to receive traffic
- * @param resumeGrace the minimum time that a step gets after a reconciler outage, so that the outage alone does not
- *     fail it
  */
 public record OperationTimeouts(
         Duration commandTimeout,
         Duration peersTimeout,
         Duration restartTimeout,
         Duration confirmationTimeout,
-        Duration healthyTimeout,
-        Duration resumeGrace) {}
+        Duration healthyTimeout) {}

@@ -1,135 +1,25 @@
 package dev.holdfast.failover.operation;
 
-import static dev.holdfast.failover.operation.Trigger.Kind.CANCEL;
-import static dev.holdfast.failover.operation.Trigger.Kind.CONFIRM;
-import static dev.holdfast.failover.operation.Trigger.Kind.TICK;
-
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.StepState;
+import dev.holdfast.platform.store.operation.StepState;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The transition table for operations and their steps. From each state, the first transition whose guard holds is
- * applied.
- *
- * <p>The constructor rejects duplicates, self-transitions and transitions out of a final state.
- */
+/** The ways in which running steps end. The first transition whose guard holds is applied. */
 final class OperationTransitions {
 
-    static final OperationTransitions TABLE = new OperationTransitions(operationTransitions(), stepTransitions());
+    private static final Map<StepKind, List<StepTransition>> BY_KIND =
+            transitions().stream().collect(Collectors.groupingBy(StepTransition::kind));
 
-    private final List<OperationTransition> operations;
-    private final List<StepTransition> steps;
-    private final Map<StepKind, List<StepTransition>> byKind;
+    private OperationTransitions() {}
 
-    OperationTransitions(List<OperationTransition> operations, List<StepTransition> steps) {
-        this.operations = List.copyOf(operations);
-        this.steps = List.copyOf(steps);
-        this.byKind = this.steps.stream().collect(Collectors.groupingBy(StepTransition::kind));
-        Set<List<Object>> seen = new HashSet<>();
-        for (OperationTransition transition : operations) {
-            requireValid(
-                    transition,
-                    !transition.from().isFinal() && transition.from() != transition.to(),
-                    seen.add(List.of(transition.from(), transition.trigger(), transition.guard())));
-        }
-        for (StepTransition transition : steps) {
-            requireValid(
-                    transition,
-                    !StepContext.isFinished(transition.from()) && transition.from() != transition.to(),
-                    seen.add(List.of(transition.kind(), transition.from(), transition.trigger(), transition.guard())));
-        }
+    static List<StepTransition> of(StepKind kind) {
+        return BY_KIND.getOrDefault(kind, List.of());
     }
 
-    List<OperationTransition> operations() {
-        return operations;
-    }
-
-    List<StepTransition> steps() {
-        return steps;
-    }
-
-    List<StepTransition> stepsOf(StepKind kind) {
-        return byKind.getOrDefault(kind, List.of());
-    }
-
-    private static void requireValid(Object transition, boolean changesActiveState, boolean isUnique) {
-        if (!changesActiveState) {
-            throw new IllegalArgumentException(
-                    "transition leaves a final state or does not change the state: " + transition);
-        }
-        if (!isUnique) {
-            throw new IllegalArgumentException("duplicate transition for the same guard: " + transition);
-        }
-    }
-
-    private static List<OperationTransition> operationTransitions() {
-        return List.of(
-                new OperationTransition(
-                        OperationState.RUNNING,
-                        CANCEL,
-                        OperationGuard.ALWAYS,
-                        OperationState.CANCELLING,
-                        "an operator requested cancellation"),
-                new OperationTransition(
-                        OperationState.WAITING_FOR_OPERATOR,
-                        CANCEL,
-                        OperationGuard.ALWAYS,
-                        OperationState.CANCELLING,
-                        "an operator requested cancellation"),
-                new OperationTransition(
-                        OperationState.RUNNING,
-                        TICK,
-                        OperationGuard.OPERATOR_NEEDED,
-                        OperationState.WAITING_FOR_OPERATOR,
-                        "the next step requires an operator"),
-                new OperationTransition(
-                        OperationState.WAITING_FOR_OPERATOR,
-                        TICK,
-                        OperationGuard.OPERATOR_NOT_NEEDED,
-                        OperationState.RUNNING,
-                        "the operator confirmed, or the wait ended for another reason"),
-                new OperationTransition(
-                        OperationState.RUNNING,
-                        TICK,
-                        OperationGuard.FINISHED_WITH_FAILURE,
-                        OperationState.FAILED,
-                        "a step failed, and the affected nodes were left in the safest possible state"),
-                new OperationTransition(
-                        OperationState.RUNNING,
-                        TICK,
-                        OperationGuard.FINISHED,
-                        OperationState.SUCCEEDED,
-                        "all steps completed"),
-                new OperationTransition(
-                        OperationState.CANCELLING,
-                        TICK,
-                        OperationGuard.FINISHED_WITH_FAILURE,
-                        OperationState.FAILED,
-                        "a step failed during cancellation"),
-                new OperationTransition(
-                        OperationState.CANCELLING,
-                        TICK,
-                        OperationGuard.FINISHED,
-                        OperationState.CANCELLED,
-                        "every node is in a safe state"));
-    }
-
-    private static List<StepTransition> stepTransitions() {
+    private static List<StepTransition> transitions() {
         Builder table = new Builder();
-        for (StepKind kind : StepKind.values()) {
-            table.of(kind).pending(StepGuard.NODE_DELETED, StepState.SKIPPED, "the node no longer exists");
-            if (kind != StepKind.WITHDRAW) {
-                table.pending(StepGuard.NOT_NEEDED, StepState.SKIPPED, "no further steps are started");
-            }
-            table.pending(StepGuard.CAN_START, StepState.RUNNING, "the preceding steps have finished")
-                    .running(StepGuard.NODE_DELETED, StepState.FAILED, "the step cannot be completed");
-        }
         table.of(StepKind.AWAIT_PEERS)
                 .running(StepGuard.STOPPING, StepState.SKIPPED, "the node is left unchanged")
                 .running(StepGuard.ENOUGH_PEERS, StepState.SUCCEEDED, "the other nodes can handle the load")
@@ -165,7 +55,6 @@ final class OperationTransitions {
                 .running(
                         StepGuard.RESTART_COMPLETED, StepState.SUCCEEDED, "further responses come from the new process")
                 .running(StepGuard.RESTART_REJECTED, StepState.FAILED, "a retry would not succeed")
-                .confirmed(StepGuard.CONFIRMED, StepState.SUCCEEDED, "the operator restarted the node")
                 .running(
                         StepGuard.STOPPING_BEFORE_CONFIRMATION,
                         StepState.SKIPPED,
@@ -226,21 +115,11 @@ final class OperationTransitions {
 
         Builder of(StepKind next) {
             kind = next;
-            return this;
-        }
-
-        Builder pending(StepGuard guard, StepState to, String reason) {
-            transitions.add(new StepTransition(kind, StepState.PENDING, TICK, guard, to, reason));
-            return this;
+            return running(StepGuard.NODE_DELETED, StepState.FAILED, "the step cannot be completed");
         }
 
         Builder running(StepGuard guard, StepState to, String reason) {
-            transitions.add(new StepTransition(kind, StepState.RUNNING, TICK, guard, to, reason));
-            return this;
-        }
-
-        Builder confirmed(StepGuard guard, StepState to, String reason) {
-            transitions.add(new StepTransition(kind, StepState.RUNNING, CONFIRM, guard, to, reason));
+            transitions.add(new StepTransition(kind, guard, to, reason));
             return this;
         }
     }

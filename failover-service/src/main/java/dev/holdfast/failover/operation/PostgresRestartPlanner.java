@@ -4,15 +4,15 @@ import dev.holdfast.api.problem.FieldError;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.failover.operation.OperationPlan.Ready;
 import dev.holdfast.failover.operation.OperationPlan.Rejected;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Plans the restart of one or all PostgreSQL servers of a cluster: standbys first, the primary last. */
 final class PostgresRestartPlanner {
@@ -61,12 +61,14 @@ final class PostgresRestartPlanner {
         for (Node node : nodes) {
             boolean switchOver = replicationStatus.isPrimary(node.id())
                     && spec.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER;
-            add(steps, StepKind.AWAIT_STANDBYS, node);
-            if (switchOver) {
-                add(steps, StepKind.SWITCH_OVER, node);
-            }
-            add(steps, StepKind.RESTART_SERVER, node);
-            add(steps, StepKind.AWAIT_REPLICATION, node);
+            List<StepKind> kinds = Stream.of(
+                            StepKind.AWAIT_STANDBYS,
+                            StepKind.SWITCH_OVER,
+                            StepKind.RESTART_SERVER,
+                            StepKind.AWAIT_REPLICATION)
+                    .filter(kind -> switchOver || kind != StepKind.SWITCH_OVER)
+                    .toList();
+            steps.addAll(StepKind.sequence(node.id(), kinds));
         }
         return new Ready(steps);
     }
@@ -77,9 +79,5 @@ final class PostgresRestartPlanner {
                 : clusterSnapshot.nodes().stream()
                         .filter(node -> spec.node().filter(node.id()::equals).isPresent())
                         .toList();
-    }
-
-    private static void add(List<OperationStep> steps, StepKind kind, Node node) {
-        steps.add(OperationStep.pending(kind.externalName(), node.id()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.MaintenanceTasks;
@@ -8,6 +7,7 @@ import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.operation.OperationId;
 import java.util.Optional;
 
 /**

@@ -3,35 +3,29 @@ package dev.holdfast.failover.operation;
 import dev.holdfast.failover.operation.OperationObservations.CheckHistory;
 import dev.holdfast.failover.operation.OperationObservations.GatewayResult;
 import dev.holdfast.failover.operation.OperationObservations.RestartResult;
-import dev.holdfast.model.operation.StepState;
 import dev.holdfast.model.replication.MaintenanceTasks.Restart;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Node;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The guard conditions of step transitions. */
 enum StepGuard {
     NODE_DELETED("the node has been deleted", context -> context.node().isEmpty()),
-    NOT_NEEDED(
-            "the operation is stopping and the node is safe without this step",
-            context -> context.isStopping() && !context.isNeededForSafety()),
-    CAN_START("the step is next in the plan and may start", StepContext::canStart),
-    STOPPING("the operation is stopping", StepContext::isStopping),
+    STOPPING("the operation is stopping", NodeStep::isStopping),
     STOPPING_BEFORE_CONFIRMATION(
             "the operation is stopping while a manual restart is unconfirmed",
             context -> context.isStopping() && context.restartHook().isEmpty()),
     STOPPING_AS_PRIMARY(
             "the operation is stopping, the node is the primary, and the cluster is stable",
             context -> context.isStopping() && context.replicationStatus().isStablePrimary(context.nodeId())),
-    ENOUGH_PEERS("enough other nodes are serving traffic", StepContext::hasEnoughPeers),
+    ENOUGH_PEERS("enough other nodes are serving traffic", NodeStep::hasEnoughPeers),
     IS_DRAINING("the node is DRAINING", context -> context.hasAdminState(AdminState.DRAINING)),
     IS_IN_MAINTENANCE("the node is in MAINTENANCE", context -> context.hasAdminState(AdminState.MAINTENANCE)),
     IS_ENABLED("the node is ENABLED", context -> context.hasAdminState(AdminState.ENABLED)),
-    CHANGED_EXTERNALLY("another user changed the node's admin state", StepContext::isChangedExternally),
+    CHANGED_EXTERNALLY("another user changed the node's admin state", NodeStep::isChangedExternally),
     GATEWAYS_IDLE("every gateway has applied the change and has no in-flight requests to the node", context -> {
         Map<String, GatewayResult> results =
                 context.snapshot().observations().gateways().getOrDefault(context.nodeId(), Map.of());
@@ -46,11 +40,6 @@ enum StepGuard {
     RESTART_REJECTED(
             "the restart hook rejected the request",
             context -> restartResult(context) instanceof RestartResult.Rejected),
-    CONFIRMED(
-            "an operator confirmed the restart of this node",
-            context -> isWaitingForOperator(context)
-                    && context.snapshot().trigger() instanceof Trigger.Confirm confirm
-                    && confirm.node().map(context.nodeId()::equals).orElseGet(() -> isOnlyWaitingStep(context))),
     CHECKS_PASSED("the node passed `rise` consecutive health checks since its restart", context -> {
         CheckHistory checkHistory = context.snapshot().observations().checksOf(context.nodeId());
         return checkHistory.successes() >= context.healthCheck().rise()
@@ -75,7 +64,7 @@ enum StepGuard {
             context -> context.replicationStatus().hasSwitchedOverFrom(context.nodeId())),
     SWITCHOVER_CANCELED(
             "a switchover or failover was canceled during this step, and the node is the stable primary",
-            StepContext::isSwitchoverCanceled),
+            NodeStep::isSwitchoverCanceled),
     SERVER_RESTARTED(
             "the server has restarted and accepts writes or follows the primary",
             context -> context.isRestartInState(Restart.State.DONE)),
@@ -93,16 +82,15 @@ enum StepGuard {
             context -> context.replicationStatus().isReplicating(context.nodeId())),
     TIMED_OUT_WITHOUT_GATEWAYS(
             "the step timed out and no gateway is known",
-            context -> context.snapshot().gateways().isEmpty()
-                    && !context.snapshot().now().isBefore(context.deadline())),
-    TIMED_OUT("the step timed out", context -> !context.snapshot().now().isBefore(context.deadline()));
+            context -> context.snapshot().gateways().isEmpty()),
+    TIMED_OUT("the step timed out", context -> true);
 
     private final String description;
 
     @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless.
-    private final Predicate<StepContext> condition;
+    private final Predicate<NodeStep> condition;
 
-    StepGuard(String description, Predicate<StepContext> condition) {
+    StepGuard(String description, Predicate<NodeStep> condition) {
         this.description = description;
         this.condition = condition;
     }
@@ -111,27 +99,13 @@ enum StepGuard {
         return description;
     }
 
-    boolean holds(StepContext context) {
+    boolean holds(NodeStep context) {
         return condition.test(context);
     }
 
-    /** Returns whether the step continues only after an operator's confirmation. */
-    static boolean isWaitingForOperator(StepContext context) {
-        return context.kind() == StepKind.RESTART
-                && context.step().state() == StepState.RUNNING
-                && context.restartHook().isEmpty();
-    }
-
-    /** Returns the steps that continue only after an operator's confirmation. */
-    static Stream<StepContext> stepsWaitingForOperator(OperationProgress progress) {
-        return progress.nodesInProgress().stream()
-                .flatMap(node -> progress.firstUnfinishedStep(node).stream())
-                .map(index -> new StepContext(progress, progress.step(index)))
-                .filter(StepGuard::isWaitingForOperator);
-    }
-
-    private static boolean isOnlyWaitingStep(StepContext context) {
-        return stepsWaitingForOperator(context.progress()).count() == 1;
+    /** Returns whether the guard is evaluated only after the step's deadline. */
+    boolean isTimeout() {
+        return this == TIMED_OUT || this == TIMED_OUT_WITHOUT_GATEWAYS;
     }
 
     /** Returns whether the gateway has applied the node's change and has no in-flight requests to it. */
@@ -142,7 +116,7 @@ enum StepGuard {
                 && responded.view().drained();
     }
 
-    private static @Nullable RestartResult restartResult(StepContext context) {
+    private static @Nullable RestartResult restartResult(NodeStep context) {
         return context.snapshot().observations().restarts().get(context.nodeId());
     }
 }

@@ -1,8 +1,13 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.model.operation.OperationStep;
+import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.operation.OperationStep;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /** The kinds of operation steps. Stored operations refer to these by name, so constants may only be added. */
 public enum StepKind {
@@ -46,9 +51,28 @@ public enum StepKind {
         return externalName;
     }
 
-    /** Returns whether this is the first step of a node. The node is not modified before this step starts. */
-    boolean isFirstStepOfNode() {
-        return this == AWAIT_PEERS || this == AWAIT_STANDBYS;
+    /** Returns the ID of the node's step of this kind, such as {@code drain/node-1}. */
+    public String stepId(NodeId node) {
+        return externalName + "/" + node;
+    }
+
+    OperationStep step(NodeId node, List<String> dependsOn) {
+        return OperationStep.pending(stepId(node), externalName, Optional.of(node), Map.of(), dependsOn);
+    }
+
+    /** Returns the steps of one node, each of which depends on the one before it. */
+    static List<OperationStep> sequence(NodeId node, List<StepKind> kinds) {
+        List<OperationStep> steps = new ArrayList<>();
+        for (StepKind kind : kinds) {
+            steps.add(kind.step(
+                    node, steps.isEmpty() ? List.of() : List.of(steps.getLast().id())));
+        }
+        return steps;
+    }
+
+    /** Returns whether the step only waits until its node may be modified. */
+    static boolean isFirstStepOfNode(OperationStep step) {
+        return step.kind().equals(AWAIT_PEERS.externalName) || step.kind().equals(AWAIT_STANDBYS.externalName);
     }
 
     /** Describes what the step waits for, for use in messages. */

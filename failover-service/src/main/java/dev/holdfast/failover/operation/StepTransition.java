@@ -1,7 +1,6 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.model.operation.StepState;
+import dev.holdfast.platform.store.operation.StepState;
 
-/** A transition of the state machine of one step kind. */
-record StepTransition(
-        StepKind kind, StepState from, Trigger.Kind trigger, StepGuard guard, StepState to, String reason) {}
+/** A way in which a running step of one kind ends. */
+record StepTransition(StepKind kind, StepGuard guard, StepState to, String reason) {}

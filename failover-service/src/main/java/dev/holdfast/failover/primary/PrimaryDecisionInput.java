@@ -1,5 +1,6 @@
 package dev.holdfast.failover.primary;
 
+import dev.holdfast.failover.operation.OperationSpec;
 import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.BootstrapDecision;
 import dev.holdfast.failover.promotion.FailoverSnapshot;
@@ -9,7 +10,6 @@ import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
-import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.GlobalPause;
@@ -21,6 +21,7 @@ import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -46,7 +47,7 @@ record PrimaryDecisionInput(
         Optional<OperatorRequest> request,
         Optional<Instant> failingSince,
         boolean consistencyChecked,
-        Optional<Operation> operation) {
+        Optional<FailoverSnapshot.ActiveOperation> operation) {
 
     /** Builds the input from the store and the given reports. */
     static PrimaryDecisionInput of(
@@ -61,8 +62,13 @@ record PrimaryDecisionInput(
                 failingSince(view, cluster),
                 true,
                 view.activeOperations().stream()
-                        .filter(operation ->
-                                operation.cluster().equals(cluster.cluster().id()))
+                        .filter(operation -> operation.holdsAny(
+                                OperationSpec.locks(cluster.cluster().id())))
+                        .map(operation -> new FailoverSnapshot.ActiveOperation(
+                                operation.id().toString(),
+                                operation.type(),
+                                operation.startedBy(),
+                                operation.state() == OperationState.RUNNING))
                         .findFirst());
     }
 

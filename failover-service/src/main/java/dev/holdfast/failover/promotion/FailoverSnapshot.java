@@ -1,7 +1,6 @@
 package dev.holdfast.failover.promotion;
 
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.topology.NodeId;
@@ -38,7 +37,14 @@ public record FailoverSnapshot(
         Map<String, String> parameters,
         Optional<Instant> failingSince,
         boolean consistencyChecked,
-        Optional<Operation> operation) {
+        Optional<ActiveOperation> operation) {
+
+    /**
+     * An unfinished operation on the cluster's nodes.
+     *
+     * @param running false while it waits for an operator or is being canceled
+     */
+    public record ActiveOperation(String id, String type, String startedBy, boolean running) {}
 
     public FailoverSnapshot {
         members = List.copyOf(members);

@@ -1,6 +1,5 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,10 +31,9 @@ public sealed interface OperatorRequest {
     /**
      * Transfers the primary role without data loss and with minimal interruption.
      *
-     * @param operation the operation that the switchover is part of, if any
+     * @param operation the ID of the operation that the switchover is part of, if any
      */
-    record Switchover(
-            long epoch, String operator, Optional<NodeId> target, String reason, Optional<OperationId> operation)
+    record Switchover(long epoch, String operator, Optional<NodeId> target, String reason, Optional<String> operation)
             implements OperatorRequest {
 
         /** Creates a switchover that is not part of an operation. */

@@ -4,7 +4,6 @@ import dev.holdfast.failover.promotion.OperatorRequest.AcknowledgeFlapping;
 import dev.holdfast.failover.promotion.OperatorRequest.Cancel;
 import dev.holdfast.failover.promotion.OperatorRequest.Failover;
 import dev.holdfast.failover.promotion.OperatorRequest.Switchover;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.topology.NodeId;
@@ -117,7 +116,7 @@ final class OperatorRequestValidator {
         boolean stillRunning = failoverConditions
                 .snapshot()
                 .operation()
-                .filter(running -> running.state() == OperationState.RUNNING)
+                .filter(FailoverSnapshot.ActiveOperation::running)
                 .isPresent();
         return request.operation()
                 .filter(operationId -> !stillRunning)

@@ -11,21 +11,30 @@ import dev.holdfast.failover.operation.Action;
 import dev.holdfast.failover.operation.OperationObservations;
 import dev.holdfast.failover.operation.OperationObservations.GatewayResult;
 import dev.holdfast.failover.operation.OperationObservations.RestartResult;
+import dev.holdfast.failover.operation.OperationTimeouts;
+import dev.holdfast.failover.operation.OperationType;
 import dev.holdfast.failover.promotion.OperatorRequest;
 import dev.holdfast.model.health.ProbeResult;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.operation.OperationHandler;
 import dev.holdfast.platform.store.StoreException;
+import dev.holdfast.platform.store.operation.Operation;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.client.RestClientException;
@@ -43,7 +52,7 @@ public final class ActionExecutor {
     private final OperationTimings timings;
     private final Executor executor;
     private final LongSupplier nanoClock;
-    private final OperationMetrics metrics;
+    private final MeterRegistry meters;
 
     /**
      * Creates the action executor.
@@ -55,7 +64,7 @@ public final class ActionExecutor {
             OperationTimings timings,
             Executor executor,
             LongSupplier nanoClock,
-            OperationMetrics metrics) {
+            MeterRegistry meters) {
         this.adminStates = clients.adminStates();
         this.probes = clients.probes();
         this.gateways = clients.gateways();
@@ -64,7 +73,7 @@ public final class ActionExecutor {
         this.timings = timings;
         this.executor = executor;
         this.nanoClock = nanoClock;
-        this.metrics = metrics;
+        this.meters = meters;
     }
 
     /**
@@ -78,6 +87,12 @@ public final class ActionExecutor {
             Supplier<Map<String, GatewayNodesApi>> gateways,
             RestartHookClient restartHooks,
             PrimaryRequests primaries) {}
+
+    /** Returns the handlers to register with the operation engine, by operation type. */
+    public Map<String, Function<Operation, OperationHandler<?>>> handlers(OperationTimeouts timeouts) {
+        Function<Operation, OperationHandler<?>> factory = operation -> new OperationTracker(operation, this, timeouts);
+        return Arrays.stream(OperationType.values()).collect(Collectors.toMap(OperationType::name, _ -> factory));
+    }
 
     List<String> gatewayAddresses() {
         return gateways.get().keySet().stream().sorted().toList();
@@ -117,7 +132,7 @@ public final class ActionExecutor {
                                         tracker.startedBy(),
                                         Optional.empty(),
                                         command.reason(),
-                                        Optional.of(tracker.operation()))));
+                                        Optional.of(tracker.operation().toString()))));
             case Action.RestartServer command ->
                 submit(
                         tracker,
@@ -200,7 +215,14 @@ public final class ActionExecutor {
 
     private UnaryOperator<OperationObservations> restart(Action.CallRestartHook command, OperationTracker tracker) {
         RestartResult result = restartHooks.call(tracker.operation(), command);
-        metrics.recordRestartResult(result);
+        if (result instanceof RestartResult.Rejected || result instanceof RestartResult.Unknown) {
+            Counter.builder("holdfast.operations.restart.hook.failures")
+                    .description(
+                            "Failed restart hook calls. Outcomes: rejected (the operation fails), unknown (retried)")
+                    .tag("outcome", result instanceof RestartResult.Rejected ? "rejected" : "unknown")
+                    .register(meters)
+                    .increment();
+        }
         return observations -> observations.withRestart(command.node(), result);
     }
 

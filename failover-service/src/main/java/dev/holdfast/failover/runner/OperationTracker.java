@@ -1,9 +1,17 @@
 package dev.holdfast.failover.runner;
 
+import dev.holdfast.failover.operation.Action;
+import dev.holdfast.failover.operation.NodeOperationRules;
 import dev.holdfast.failover.operation.OperationObservations;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.platform.store.Lease;
+import dev.holdfast.failover.operation.OperationSnapshot;
+import dev.holdfast.failover.operation.OperationTimeouts;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.operation.OperationHandler;
+import dev.holdfast.platform.operation.OperationRules;
+import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,11 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
-/**
- * This replica's in-memory state for an operation that it owns. Any thread may update the observations; the rest is
- * confined to the reconciler.
- */
-final class OperationTracker {
+/** Handles one node operation on this replica, and keeps the results of its actions in memory. Thread-safe. */
+final class OperationTracker implements OperationHandler<Action> {
 
     private final OperationId operation;
     private final String startedBy;
@@ -24,15 +29,27 @@ final class OperationTracker {
     private final Map<Object, Boolean> inFlight = new HashMap<>();
     private final AtomicReference<OperationObservations> observations =
             new AtomicReference<>(OperationObservations.NONE);
-    private Lease lease;
-    private long renewAt;
-    private Optional<Instant> observedSince = Optional.empty();
+    private final ActionExecutor actions;
+    private final OperationTimeouts timeouts;
 
-    OperationTracker(Operation operation, Lease lease, long renewAt) {
+    OperationTracker(Operation operation, ActionExecutor actions, OperationTimeouts timeouts) {
         this.operation = operation.id();
         this.startedBy = operation.startedBy();
-        this.lease = lease;
-        this.renewAt = renewAt;
+        this.actions = actions;
+        this.timeouts = timeouts;
+    }
+
+    @Override
+    public OperationRules<Action> observe(StateView view, StepGraph graph) {
+        Optional<ClusterState.ClusterSnapshot> cluster =
+                graph.operation().subject().cluster().flatMap(view::clusterSnapshot);
+        return new NodeOperationRules(
+                new OperationSnapshot(cluster, actions.gatewayAddresses(), observations(), timeouts), graph);
+    }
+
+    @Override
+    public void start(Action action, Instant now) {
+        actions.start(action, this, now);
     }
 
     OperationId operation() {
@@ -43,38 +60,12 @@ final class OperationTracker {
         return startedBy;
     }
 
-    Lease lease() {
-        return lease;
-    }
-
-    boolean isRenewalDue(long now) {
-        return now - renewAt >= 0;
-    }
-
-    void updateLease(Lease newLease, long nextRenewAt) {
-        lease = newLease;
-        renewAt = nextRenewAt;
-    }
-
     OperationObservations observations() {
         return observations.get();
     }
 
     void updateObservations(UnaryOperator<OperationObservations> update) {
         observations.updateAndGet(update);
-    }
-
-    /** Returns since when the operation has been observed continuously, which is {@code now} after a gap. */
-    Instant observedSince(Instant now) {
-        if (observedSince.isEmpty()) {
-            observedSince = Optional.of(now);
-        }
-        return observedSince.get();
-    }
-
-    /** Records that the operation could not be observed for some time. */
-    void markGap() {
-        observedSince = Optional.empty();
     }
 
     /** Marks the action as started and returns true, unless it is in flight or its minimum interval has not elapsed. */

@@ -11,17 +11,16 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.api.access.TokenDirectory;
-import dev.holdfast.failover.operation.Trigger;
-import dev.holdfast.failover.runner.OperationLoop;
-import dev.holdfast.failover.runner.OperationReconciler;
 import dev.holdfast.failover.runner.SimulatedCluster;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -83,7 +82,7 @@ class OperationsApiTest {
     }
 
     @MockitoBean
-    private OperationLoop loop;
+    private Controller<OperationId> operationController;
 
     @Autowired
     private MockMvc mvc;
@@ -103,8 +102,8 @@ class OperationsApiTest {
         }
     }
 
-    private OperationReconciler cancel(Operation active) {
-        simulation.applyTrigger(active.id(), new Trigger.Cancel("cleanup"));
+    private Controller<OperationId> cancel(Operation active) {
+        simulation.cancel(active.id(), "cleanup");
         return simulation.newReconciler("cleanup");
     }
 
@@ -232,7 +231,7 @@ class OperationsApiTest {
     @Test
     void dryRunOfCancelOrConfirmChangesNothing() throws Exception {
         String location = start("/api/v1/clusters/shop/rolling-restart");
-        OperationReconciler reconciler = simulation.newReconciler("test");
+        Controller<OperationId> reconciler = simulation.newReconciler("test");
         Operation before = running();
         mvc.perform(as("operate", post(location + "/cancel?dryRun=true")))
                 .andExpect(status().isOk())
@@ -240,7 +239,7 @@ class OperationsApiTest {
                 .andExpect(jsonPath("$.state").value("CANCELLING"));
         assertThat(running()).isEqualTo(before);
         while (running().state() != OperationState.WAITING_FOR_OPERATOR) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         Operation waiting = running();
@@ -251,7 +250,7 @@ class OperationsApiTest {
         mvc.perform(as("operate", post(location + "/confirm?dryRun=perhaps")))
                 .andExpect(status().isBadRequest())
                 .andExpect(jsonPath("$.errors[0].field").value("dryRun"));
-        reconciler.releaseLeases();
+        reconciler.stop();
     }
 
     @ParameterizedTest
@@ -275,13 +274,13 @@ class OperationsApiTest {
     @Test
     void confirmAndCancelCheckIfMatchAgainstOperationVersion() throws Exception {
         String location = start("/api/v1/clusters/shop/rolling-restart");
-        OperationReconciler reconciler = simulation.newReconciler("test");
+        Controller<OperationId> reconciler = simulation.newReconciler("test");
         String stale = "\"" + running().version() + "\"";
         while (running().state() != OperationState.WAITING_FOR_OPERATOR) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
-        reconciler.releaseLeases();
+        reconciler.stop();
         for (String command : List.of("/confirm", "/cancel")) {
             mvc.perform(as("operate", post(location + command)).header("If-Match", stale))
                     .andExpect(status().isPreconditionFailed())

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.api.json.StoredFormat;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
@@ -188,5 +188,10 @@ class OperationPlanTest {
                 Instant.EPOCH,
                 "2 of 3 agree",
                 new Revision(2));
+    }
+
+    @Test
+    void storedParametersAreUnchanged() {
+        StoredFormat.verify("operation-parameters", OperationParameters.class);
     }
 }

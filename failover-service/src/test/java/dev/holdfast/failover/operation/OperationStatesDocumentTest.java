@@ -3,10 +3,8 @@ package dev.holdfast.failover.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.GeneratedDocument;
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.StepState;
+import dev.holdfast.platform.store.operation.StepState;
 import java.io.IOException;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that {@code docs/reference/operation-states.md} matches the transition table. */
@@ -28,37 +26,17 @@ class OperationStatesDocumentTest {
 
                     %s
 
-                Work happens on transitions. From each state, the first transition whose condition
-                holds is applied. `TICK` occurs on every state change and several times per second; `CONFIRM` and
-                `CANCEL` are operator requests.
+                An operation is `RUNNING` until all of its steps have finished, and `WAITING_FOR_OPERATOR` while a step
+                awaits a confirmation. It then ends as `SUCCEEDED`, or as `FAILED` if a step failed. A canceled one
+                is `CANCELLING` until its steps have stopped safely, and then `CANCELLED` unless a step failed.
 
-                ## Overall state
+                A step is `PENDING` until the preceding steps of its node have finished. It is `SKIPPED` if the node has
+                been deleted, or if the operation is stopping (it was canceled or a step failed) and the node is safe
+                without the step. A `RUNNING` step ends with the first of its conditions that holds. Without a restart
+                hook, `restart` succeeds when an operator confirms it.
 
+                ## Step states
                 """.formatted(DOCUMENT.regenerateCommand()));
-        text.append("```mermaid\nstateDiagram-v2\n    [*] --> RUNNING\n");
-        for (OperationTransition transition : OperationTransitions.TABLE.operations()) {
-            text.append("    %s --> %s: %s\n"
-                    .formatted(
-                            transition.from(),
-                            transition.to(),
-                            label(transition.trigger(), transition.guard().description())));
-        }
-        Arrays.stream(OperationState.values())
-                .filter(OperationState::isFinal)
-                .forEach(state -> text.append("    %s --> [*]\n".formatted(state)));
-        text.append("```\n\n| From | Trigger | Condition | To | Reason |\n|---|---|---|---|---|\n");
-        for (OperationTransition transition : OperationTransitions.TABLE.operations()) {
-            text.append("| %s | %s | %s | %s | %s |\n"
-                    .formatted(
-                            transition.from(),
-                            transition.trigger(),
-                            transition.guard().description(),
-                            transition.to(),
-                            transition.reason()));
-        }
-        text.append(
-                "\n## Step states\n\nEach step applies to one node. An operation stops early when it is canceled or a step"
-                        + " fails.\n");
         for (StepKind kind : StepKind.values()) {
             append(text, kind);
         }
@@ -66,40 +44,23 @@ class OperationStatesDocumentTest {
     }
 
     private static void append(StringBuilder text, StepKind kind) {
-        text.append("\n### `%s`\n\nRuns %s.\n\n```mermaid\nstateDiagram-v2\n    [*] --> PENDING\n"
+        text.append("\n### `%s`\n\nRuns %s.\n\n| Condition | Result | Reason |\n|---|---|---|\n"
                 .formatted(kind.externalName(), kind.waitDescription()));
-        OperationTransitions.TABLE.steps().stream()
-                .filter(transition -> transition.kind() == kind)
-                .forEach(transition -> text.append("    %s --> %s: %s\n"
-                        .formatted(
-                                transition.from(),
-                                transition.to(),
-                                label(transition.trigger(), transition.guard().description()))));
-        text.append("```\n\n| From | Trigger | Condition | To | Reason |\n|---|---|---|---|---|\n");
-        OperationTransitions.TABLE.steps().stream()
-                .filter(transition -> transition.kind() == kind)
-                .forEach(transition -> text.append("| %s | %s | %s | %s | %s |\n"
-                        .formatted(
-                                transition.from(),
-                                transition.trigger(),
-                                transition.guard().description(),
-                                transition.to(),
-                                transition.reason())));
-    }
-
-    private static String label(Trigger.Kind trigger, String condition) {
-        return trigger == Trigger.Kind.TICK ? condition : trigger + ", " + condition;
+        OperationTransitions.of(kind)
+                .forEach(transition -> text.append("| %s | %s | %s |\n"
+                        .formatted(transition.guard().description(), transition.to(), transition.reason())));
     }
 
     @Test
-    void everyStateIsReachable() {
-        assertThat(OperationTransitions.TABLE.operations().stream().map(OperationTransition::to))
-                .contains(Arrays.stream(OperationState.values()).toArray(OperationState[]::new));
+    void everyStepCanSucceedAndTimesOutLast() {
         for (StepKind kind : StepKind.values()) {
-            assertThat(OperationTransitions.TABLE.steps().stream()
-                            .filter(transition -> transition.kind() == kind)
-                            .map(StepTransition::to))
-                    .contains(StepState.RUNNING, StepState.SUCCEEDED, StepState.FAILED, StepState.SKIPPED);
+            assertThat(OperationTransitions.of(kind))
+                    .extracting(StepTransition::to)
+                    .contains(StepState.SUCCEEDED);
+            assertThat(OperationTransitions.of(kind))
+                    .extracting(StepTransition::guard)
+                    .doesNotHaveDuplicates()
+                    .endsWith(StepGuard.TIMED_OUT);
         }
     }
 }

@@ -1,11 +1,8 @@
 package dev.holdfast.failover.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.GatewayNodeView;
-import dev.holdfast.failover.operation.OperationDecision.OperationChanged;
-import dev.holdfast.failover.operation.OperationDecision.StepChanged;
 import dev.holdfast.failover.operation.OperationObservations.CheckHistory;
 import dev.holdfast.failover.operation.OperationObservations.GatewayResult;
 import dev.holdfast.failover.operation.OperationObservations.RestartResult;
@@ -14,12 +11,6 @@ import dev.holdfast.failover.runner.SimulatedCluster;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
-import dev.holdfast.model.operation.StepState;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.MaintenanceTasks;
@@ -35,9 +26,22 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.operation.OperationDecider;
+import dev.holdfast.platform.operation.OperationDecision;
+import dev.holdfast.platform.operation.OperationRules;
+import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.operation.StepHandler;
+import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.OperationSubject;
+import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -45,9 +49,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Exercises every transition of the table. A new transition fails this test until inputs that trigger it are added. */
@@ -64,7 +70,6 @@ class OperationTransitionsTest {
     /** The inputs of one test case. The defaults trigger no transition. */
     private static final class Inputs {
         private Instant now = START.plusMillis(1);
-        private Trigger trigger = new Trigger.Tick();
         private OperationState state = OperationState.RUNNING;
         private boolean nodeExists = true;
         private boolean hook = true;
@@ -79,88 +84,76 @@ class OperationTransitionsTest {
     }
 
     static Stream<StepTransition> stepTransitions() {
-        return OperationTransitions.TABLE.steps().stream();
-    }
-
-    static Stream<OperationTransition> operationTransitions() {
-        return OperationTransitions.TABLE.operations().stream();
+        return Arrays.stream(StepKind.values()).flatMap(kind -> OperationTransitions.of(kind).stream());
     }
 
     @ParameterizedTest
     @MethodSource("stepTransitions")
     void appliesStepTransition(StepTransition transition) {
-        OperationSnapshot snapshot = snapshot(transition.kind(), transition.from(), inputsFor(transition));
-        OperationDecision decision = OperationDecider.decide(snapshot);
-        assertThat(decision.transitions())
-                .anySatisfy(applied -> assertThat(applied)
-                        .isInstanceOfSatisfying(
-                                StepChanged.class,
-                                changed -> assertThat(changed.transition()).isEqualTo(transition)));
-        assertValidDecision(snapshot, decision);
+        Inputs inputs = inputsFor(transition);
+        Operation operation = operation(transition.kind(), StepState.RUNNING, inputs);
+        List<StepResult> results = new ArrayList<>();
+
+        OperationDecision<Action> decision = decide(operation, inputs, graph -> {
+            NodeOperationRules rules = rules(inputs, graph);
+            StepHandler<Action> handler = rules.handler(graph.running().getFirst());
+            results.add(handler.evaluate().orElseGet(handler::onTimeout));
+            return rules;
+        });
+
+        assertThat(results.getFirst().evidence())
+                .containsEntry("reason", transition.guard().description())
+                .containsEntry("action", transition.reason());
+        assertThat(step(decision, transition.kind()).state()).isEqualTo(transition.to());
+        assertThat(step(decision, transition.kind()).detail())
+                .isEqualTo(results.getFirst().detail());
+        assertThat(decision.journal()).isNotEmpty();
+        assertThat(decide(decision.operation(), inputs, graph -> rules(inputs, graph))
+                        .hasChanges())
+                .isFalse();
     }
 
     @ParameterizedTest
-    @MethodSource("operationTransitions")
-    void appliesOperationTransition(OperationTransition transition) {
+    @EnumSource
+    void pendingStepStartsUnlessItsNodeIsDeletedOrTheOperationStops(StepKind kind) {
         Inputs inputs = new Inputs();
-        inputs.state = transition.from();
-        inputs.hook = false;
-        inputs.adminState = AdminState.MAINTENANCE;
-        StepKind kind = StepKind.RESTART;
-        StepState state = StepState.RUNNING;
-        switch (transition.guard()) {
-            case ALWAYS -> inputs.trigger = new Trigger.Cancel("bob");
-            case OPERATOR_NEEDED -> {}
-            case OPERATOR_NOT_NEEDED -> inputs.now = START.plus(Duration.ofDays(1));
-            case FINISHED_WITH_FAILURE -> {
-                kind = StepKind.AWAIT_TRAFFIC;
-                state = StepState.FAILED;
-            }
-            case FINISHED -> {
-                kind = StepKind.AWAIT_TRAFFIC;
-                state = StepState.SUCCEEDED;
-                inputs.adminState = AdminState.ENABLED;
-            }
-        }
-        OperationSnapshot snapshot = snapshot(kind, state, inputs);
-        OperationDecision decision = OperationDecider.decide(snapshot);
-        assertThat(decision.transitions())
-                .anySatisfy(applied -> assertThat(applied)
-                        .isInstanceOfSatisfying(
-                                OperationChanged.class,
-                                changed -> assertThat(changed.transition()).isEqualTo(transition)));
-        assertValidDecision(snapshot, decision);
+        assertThat(step(decide(kind, StepState.PENDING, inputs), kind).startedAt())
+                .isPresent();
+
+        inputs.nodeExists = false;
+        assertThat(step(decide(kind, StepState.PENDING, inputs), kind).state()).isEqualTo(StepState.SKIPPED);
+
+        inputs.nodeExists = true;
+        inputs.state = OperationState.CANCELLING;
+        inputs.earlierStepsSkipped = true;
+        assertThat(step(decide(kind, StepState.PENDING, inputs), kind)
+                        .startedAt()
+                        .isPresent())
+                .isEqualTo(kind == StepKind.WITHDRAW);
     }
 
     @Test
     void tickWithoutMatchingTransitionOnlyRepeatsAction() {
         Inputs inputs = new Inputs();
         inputs.adminState = AdminState.MAINTENANCE;
-        OperationSnapshot snapshot = snapshot(StepKind.RESTART, StepState.RUNNING, inputs);
-        OperationDecision decision = OperationDecider.decide(snapshot);
+        OperationDecision<Action> decision = decide(StepKind.RESTART, StepState.RUNNING, inputs);
         assertThat(decision.hasChanges()).isFalse();
-        assertThat(decision.operation()).isEqualTo(snapshot.operation());
+        assertThat(decision.operation()).isEqualTo(operation(StepKind.RESTART, StepState.RUNNING, inputs));
         assertThat(decision.journal()).isEmpty();
         assertThat(decision.actions()).hasSize(1).first().isInstanceOf(Action.CallRestartHook.class);
     }
 
-    @Test
-    void finalStateIgnoresAllTriggers() {
-        for (OperationState state : OperationState.values()) {
-            for (Trigger trigger : List.of(
-                    new Trigger.Tick(), new Trigger.Cancel("bob"), new Trigger.Confirm("bob", Optional.empty()))) {
-                Inputs inputs = new Inputs();
-                inputs.state = state;
-                inputs.trigger = trigger;
-                inputs.now = START.plus(Duration.ofDays(1));
-                OperationDecision decision =
-                        OperationDecider.decide(snapshot(StepKind.DRAIN, StepState.RUNNING, inputs));
-                if (state.isFinal()) {
-                    assertThat(decision.hasChanges()).isFalse();
-                    assertThat(decision.actions()).isEmpty();
-                }
-            }
-        }
+    @ParameterizedTest
+    @EnumSource(names = {"SUCCEEDED", "FAILED", "CANCELLED"})
+    void finishedOperationIsUnchanged(OperationState state) {
+        Inputs inputs = new Inputs();
+        inputs.state = state;
+        inputs.now = START.plus(Duration.ofDays(1));
+
+        OperationDecision<Action> decision = decide(StepKind.DRAIN, StepState.RUNNING, inputs);
+
+        assertThat(decision.hasChanges()).isFalse();
+        assertThat(decision.actions()).isEmpty();
     }
 
     @Test
@@ -169,8 +162,7 @@ class OperationTransitionsTest {
         inputs.adminState = AdminState.MAINTENANCE;
         inputs.operationObservations = OperationObservations.NONE.withChecks(
                 NODE, CheckHistory.NONE.succeeded(START.minusMillis(1)).succeeded(START));
-        assertThat(OperationDecider.decide(snapshot(StepKind.AWAIT_HEALTHY, StepState.RUNNING, inputs))
-                        .hasChanges())
+        assertThat(decide(StepKind.AWAIT_HEALTHY, StepState.RUNNING, inputs).hasChanges())
                 .isFalse();
     }
 
@@ -179,8 +171,7 @@ class OperationTransitionsTest {
         Inputs inputs = new Inputs();
         inputs.adminState = AdminState.DRAINING;
         inputs.operationObservations = gateway(new Revision(CHANGED.value() - 1), 0);
-        assertThat(OperationDecider.decide(snapshot(StepKind.AWAIT_IDLE, StepState.RUNNING, inputs))
-                        .hasChanges())
+        assertThat(decide(StepKind.AWAIT_IDLE, StepState.RUNNING, inputs).hasChanges())
                 .isFalse();
     }
 
@@ -191,8 +182,7 @@ class OperationTransitionsTest {
         inputs.operationObservations = gateway(CHANGED, 0);
         for (List<String> gateways : List.of(List.<String>of(), List.of(SimulatedCluster.GATEWAY, "starting"))) {
             inputs.gateways = gateways;
-            assertThat(OperationDecider.decide(snapshot(StepKind.AWAIT_IDLE, StepState.RUNNING, inputs))
-                            .hasChanges())
+            assertThat(decide(StepKind.AWAIT_IDLE, StepState.RUNNING, inputs).hasChanges())
                     .isFalse();
         }
     }
@@ -201,55 +191,44 @@ class OperationTransitionsTest {
     void canceledRestartDoesNotRequestSwitchover() {
         Inputs inputs = new Inputs();
         inputs.primary = stableRecord(NODE);
-        assertThat(OperationDecider.decide(snapshot(StepKind.SWITCH_OVER, StepState.RUNNING, inputs))
-                        .actions())
+        assertThat(decide(StepKind.SWITCH_OVER, StepState.RUNNING, inputs).actions())
                 .singleElement()
                 .isInstanceOf(Action.SwitchOver.class);
 
         inputs.state = OperationState.CANCELLING;
-        OperationDecision decision = OperationDecider.decide(snapshot(StepKind.SWITCH_OVER, StepState.RUNNING, inputs));
+        OperationDecision<Action> decision = decide(StepKind.SWITCH_OVER, StepState.RUNNING, inputs);
 
         assertThat(decision.actions()).isEmpty();
         assertThat(decision.operation().state()).isEqualTo(OperationState.CANCELLED);
     }
 
-    @Test
-    void rejectsDuplicateTransitionAndTransitionFromFinalState() {
-        StepTransition step = OperationTransitions.TABLE.steps().getFirst();
-        assertThatThrownBy(() -> new OperationTransitions(List.of(), List.of(step, step)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("duplicate transition");
-        OperationTransition out = new OperationTransition(
-                OperationState.FAILED, Trigger.Kind.TICK, OperationGuard.ALWAYS, OperationState.RUNNING, "never");
-        assertThatThrownBy(() -> new OperationTransitions(List.of(out), List.of()))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("final state");
-        StepTransition outOfStep = new StepTransition(
-                StepKind.DRAIN, StepState.SKIPPED, Trigger.Kind.TICK, StepGuard.CAN_START, StepState.RUNNING, "never");
-        assertThatThrownBy(() -> new OperationTransitions(List.of(), List.of(outOfStep)))
-                .isInstanceOf(IllegalArgumentException.class);
+    private static OperationDecision<Action> decide(StepKind kind, StepState state, Inputs inputs) {
+        return decide(operation(kind, state, inputs), inputs, graph -> rules(inputs, graph));
     }
 
-    /**
-     * Asserts that changes are journaled, that an operator's request does not finish the operation, and that a repeated
-     * tick changes nothing.
-     */
-    private static void assertValidDecision(OperationSnapshot snapshot, OperationDecision decision) {
-        assertThat(decision.journal()).isNotEmpty();
-        if (snapshot.trigger().kind() != Trigger.Kind.TICK) {
-            assertThat(decision.operation().state().isFinal()).isFalse();
-            return;
-        }
-        OperationSnapshot again = new OperationSnapshot(
-                snapshot.now(),
-                snapshot.observedSince(),
-                new Trigger.Tick(),
-                decision.operation(),
-                snapshot.cluster(),
-                snapshot.gateways(),
-                snapshot.observations(),
-                snapshot.timeouts());
-        assertThat(OperationDecider.decide(again).hasChanges()).isFalse();
+    private static OperationDecision<Action> decide(
+            Operation operation, Inputs inputs, Function<StepGraph, OperationRules<Action>> rules) {
+        return OperationDecider.decide(
+                new OperationDecider.Input(
+                        operation, inputs.now, START, SimulatedCluster.RESUME_GRACE, _ -> Optional.empty(), "test"),
+                rules);
+    }
+
+    private static NodeOperationRules rules(Inputs inputs, StepGraph graph) {
+        return new NodeOperationRules(
+                new OperationSnapshot(
+                        Optional.of(clusterSnapshot(inputs)),
+                        inputs.gateways,
+                        inputs.operationObservations,
+                        SimulatedCluster.TIMEOUTS),
+                graph);
+    }
+
+    private static OperationStep step(OperationDecision<Action> decision, StepKind kind) {
+        return decision.operation().steps().stream()
+                .filter(step -> StepKind.of(step) == kind)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Inputs inputsFor(StepTransition transition) {
@@ -262,11 +241,7 @@ class OperationTransitionsTest {
         };
         switch (transition.guard()) {
             case NODE_DELETED -> inputs.nodeExists = false;
-            case NOT_NEEDED -> {
-                inputs.state = OperationState.CANCELLING;
-                inputs.earlierStepsSkipped = true;
-            }
-            case CAN_START -> {}
+
             case STOPPING -> inputs.state = OperationState.CANCELLING;
             case STOPPING_AS_PRIMARY -> {
                 inputs.state = OperationState.CANCELLING;
@@ -291,11 +266,7 @@ class OperationTransitionsTest {
             case RESTART_REJECTED ->
                 inputs.operationObservations =
                         OperationObservations.NONE.withRestart(NODE, new RestartResult.Rejected("403"));
-            case CONFIRMED -> {
-                inputs.hook = false;
-                inputs.state = OperationState.WAITING_FOR_OPERATOR;
-                inputs.trigger = new Trigger.Confirm("bob", Optional.empty());
-            }
+
             case CHECKS_PASSED ->
                 inputs.operationObservations = OperationObservations.NONE.withChecks(
                         NODE, CheckHistory.NONE.succeeded(START).succeeded(START.plusSeconds(1)));
@@ -326,38 +297,30 @@ class OperationTransitionsTest {
                         new GatewayNodeView(NODE, table, true, false, outstanding, Optional.empty())));
     }
 
-    private static OperationSnapshot snapshot(StepKind kind, StepState state, Inputs inputs) {
+    /** Returns a rolling restart whose step of the given kind is the first unfinished one. */
+    private static Operation operation(StepKind kind, StepState state, Inputs inputs) {
+        List<StepKind> kinds = Arrays.stream(StepKind.values())
+                .filter(any -> SERVER_STEPS.contains(any) == SERVER_STEPS.contains(kind))
+                .filter(any -> any != StepKind.WITHDRAW || kind == StepKind.WITHDRAW)
+                .toList();
         List<OperationStep> steps = new ArrayList<>();
-        for (StepKind any : StepKind.values()) {
-            boolean sameOperation = SERVER_STEPS.contains(any) == SERVER_STEPS.contains(kind);
-            if (!sameOperation || (any == StepKind.WITHDRAW && kind != StepKind.WITHDRAW)) {
-                continue;
+        for (OperationStep planned : StepKind.sequence(NODE, kinds)) {
+            StepKind any = StepKind.of(planned);
+            OperationStep step = any == StepKind.WITHDRAW ? planned.compensating(steps.getLast()) : planned;
+            if (any.compareTo(kind) < 0) {
+                step = inputs.earlierStepsSkipped
+                        ? step.ended(StepState.SKIPPED, START, "")
+                        : step.running(START, false, "").ended(StepState.SUCCEEDED, START, "");
+            } else if (any == kind && state == StepState.RUNNING) {
+                step = step.running(START, false, "");
             }
-            StepState stepState = any.compareTo(kind) < 0
-                    ? inputs.earlierStepsSkipped ? StepState.SKIPPED : StepState.SUCCEEDED
-                    : any == kind ? state : StepState.PENDING;
-            boolean started = stepState != StepState.PENDING && stepState != StepState.SKIPPED;
-            steps.add(new OperationStep(
-                    any.externalName(),
-                    Optional.of(NODE),
-                    stepState,
-                    started ? Optional.of(START) : Optional.empty(),
-                    Optional.empty(),
-                    ""));
+            steps.add(step);
         }
-        if (kind == StepKind.AWAIT_TRAFFIC && state == StepState.FAILED) {
-            steps.add(new OperationStep(
-                    StepKind.WITHDRAW.externalName(),
-                    Optional.of(NODE),
-                    StepState.SUCCEEDED,
-                    Optional.of(START),
-                    Optional.of(START),
-                    ""));
-        }
-        Operation operation = new Operation(
+        return new Operation(
                 new OperationId(new UUID(0, 1)),
-                OperationType.ROLLING_RESTART,
-                SimulatedCluster.SHOP,
+                OperationType.ROLLING_RESTART.name(),
+                OperationSubject.of(SimulatedCluster.SHOP, Optional.empty()),
+                List.of(),
                 Optional.empty(),
                 inputs.state,
                 OperationSpecs.rollingRestart(1).parameters().asMap(),
@@ -367,15 +330,6 @@ class OperationTransitionsTest {
                 Optional.empty(),
                 Optional.empty(),
                 new Revision(9));
-        return new OperationSnapshot(
-                inputs.now,
-                START,
-                inputs.trigger,
-                operation,
-                Optional.of(clusterSnapshot(inputs)),
-                inputs.gateways,
-                inputs.operationObservations,
-                SimulatedCluster.TIMEOUTS);
     }
 
     /** Returns a record without a guaranteed quorum. */

@@ -10,10 +10,10 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import com.jayway.jsonpath.JsonPath;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

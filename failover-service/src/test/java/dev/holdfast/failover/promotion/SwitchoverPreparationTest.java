@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.failover.promotion.AgentReport.Postgres;
 import dev.holdfast.failover.promotion.AgentReport.Role;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Lsn;
@@ -72,7 +71,7 @@ class SwitchoverPreparationTest {
     @Test
     void rejectsRequestOfEndedOperation() {
         failoverScenario.request = Optional.of(new OperatorRequest.Switchover(
-                1, "alice", Optional.empty(), "", Optional.of(new OperationId(new UUID(0, 1)))));
+                1, "alice", Optional.empty(), "", Optional.of(new UUID(0, 1).toString())));
 
         FailoverDecision decision = failoverScenario.decide();
 

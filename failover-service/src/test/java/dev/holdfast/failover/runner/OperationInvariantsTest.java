@@ -2,11 +2,11 @@ package dev.holdfast.failover.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.operation.Trigger;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -34,7 +34,7 @@ class OperationInvariantsTest {
         SimulatedCluster simulation = new SimulatedCluster(nodes, 2, random.nextInt(4) > 0);
         simulation.hookDelay = Duration.ofSeconds(random.nextInt(10));
         OperationId id = simulation.start(OperationSpecs.rollingRestart(Math.min(maxUnavailable, nodes - 1)));
-        OperationReconciler reconciler = simulation.newReconciler("replica-0");
+        Controller<OperationId> reconciler = simulation.newReconciler("replica-0");
         int replicas = 1;
         for (Duration elapsed = Duration.ZERO;
                 elapsed.compareTo(FAULT_PERIOD) < 0
@@ -47,22 +47,22 @@ class OperationInvariantsTest {
                 case 3 -> simulation.gatewayDown = random.nextBoolean();
                 case 4 -> simulation.process(1 + random.nextInt(nodes)).down = random.nextInt(3) == 0;
                 case 5 -> simulation.process(1 + random.nextInt(nodes)).failsToBoot = random.nextInt(3) == 0;
-                case 6, 7 -> simulation.applyTrigger(id, new Trigger.Confirm("bob", Optional.empty()));
+                case 6, 7 -> simulation.confirm(id, "bob", Optional.empty());
                 case 8 -> {
                     if (random.nextInt(5) == 0) {
-                        simulation.applyTrigger(id, new Trigger.Cancel("bob"));
+                        simulation.cancel(id, "bob");
                     }
                 }
                 default -> {}
             }
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertOutcomeListsDisabledNodes(simulation, ended, nodes);
-        reconciler.reconcile();
+        reconciler.runOnce();
         simulation.tick();
-        reconciler.reconcile();
+        reconciler.runOnce();
         assertThat(simulation.operation(id)).isEqualTo(ended);
     }
 

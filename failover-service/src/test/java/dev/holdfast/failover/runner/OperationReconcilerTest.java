@@ -2,22 +2,21 @@ package dev.holdfast.failover.runner;
 
 import static dev.holdfast.failover.runner.SimulatedCluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.failover.operation.OperationSpec;
-import dev.holdfast.failover.operation.Trigger;
+import dev.holdfast.failover.operation.OperationType;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
-import dev.holdfast.model.operation.StepState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,11 +33,11 @@ class OperationReconcilerTest {
     void completesDrainWhenInFlightRequestsFinish() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.process(1).outstanding = 2;
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
-        reconciler.reconcile();
+        reconciler.runOnce();
         simulation.tick();
-        reconciler.reconcile();
+        reconciler.runOnce();
         assertThat(simulation.operation(id).state()).isEqualTo(OperationState.RUNNING);
         assertThat(simulation.adminState(1)).isEqualTo(AdminState.DRAINING);
         simulation.process(1).outstanding = 0;
@@ -57,11 +56,11 @@ class OperationReconcilerTest {
     void waitsForOpenConnectionsAndReportsRemainingCount() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.process(1).connections = 3;
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
-        reconciler.reconcile();
+        reconciler.runOnce();
         simulation.tick();
-        reconciler.reconcile();
+        reconciler.runOnce();
         assertThat(simulation.operation(id).state()).isEqualTo(OperationState.RUNNING);
 
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
@@ -178,8 +177,8 @@ class OperationReconcilerTest {
         simulation.process(4).down = true;
         simulation.updateVerdicts();
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
-        OperationReconciler reconciler = simulation.newReconciler("a");
-        reconciler.reconcile();
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
+        reconciler.runOnce();
         simulation.process(4).down = false;
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.SUCCEEDED);
@@ -203,7 +202,7 @@ class OperationReconcilerTest {
     void retriesRestartHookWithSameKeyUntilTimeout() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.hookFailureStatus = Optional.of(HttpStatus.SERVICE_UNAVAILABLE);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
@@ -248,13 +247,13 @@ class OperationReconcilerTest {
     @Test
     void waitsForOperatorWithoutRestartHook() {
         SimulatedCluster simulation = new SimulatedCluster(2, 1, false);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         for (int number = 1; number <= 2; number++) {
             reconcileUntil(simulation, reconciler, id, OperationState.WAITING_FOR_OPERATOR);
             assertThat(step(simulation.operation(id), "restart", number).detail())
                     .contains("/api/v1/operations/" + id + "/confirm");
-            simulation.applyTrigger(id, new Trigger.Confirm("bob", Optional.of(node(number))));
+            simulation.confirm(id, "bob", Optional.of(node(number)));
         }
         assertThat(simulation.runUntilFinished(reconciler, id, TIMEOUT).state()).isEqualTo(OperationState.SUCCEEDED);
         assertThat(simulation.journal())
@@ -266,11 +265,11 @@ class OperationReconcilerTest {
     @Test
     void ignoresConfirmationForAnotherNode() {
         SimulatedCluster simulation = new SimulatedCluster(2, 1, false);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         reconcileUntil(simulation, reconciler, id, OperationState.WAITING_FOR_OPERATOR);
         Operation before = simulation.operation(id);
-        simulation.applyTrigger(id, new Trigger.Confirm("bob", Optional.of(node(2))));
+        simulation.confirm(id, "bob", Optional.of(node(2)));
         assertThat(simulation.operation(id)).isEqualTo(before);
     }
 
@@ -290,12 +289,12 @@ class OperationReconcilerTest {
     void canceledDrainEnablesNodeAgain(OperationType type) {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.process(1).outstanding = 1;
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.onNode(type, node(1)));
-        reconciler.reconcile();
+        reconciler.runOnce();
         simulation.tick();
-        reconciler.reconcile();
-        simulation.applyTrigger(id, new Trigger.Cancel("bob"));
+        reconciler.runOnce();
+        simulation.cancel(id, "bob");
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.CANCELLED);
         assertThat(simulation.adminState(1)).isEqualTo(AdminState.ENABLED);
@@ -305,13 +304,13 @@ class OperationReconcilerTest {
     @Test
     void canceledRollingRestartRestoresCurrentNode() {
         SimulatedCluster simulation = new SimulatedCluster(4, 2, true);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         while (simulation.restarted.isEmpty()) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
-        simulation.applyTrigger(id, new Trigger.Cancel("bob"));
+        simulation.cancel(id, "bob");
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.CANCELLED);
         assertThat(simulation.restarted).containsExactly(node(1));
@@ -323,10 +322,10 @@ class OperationReconcilerTest {
     @Test
     void cancelDuringManualRestartReliesOnHealthChecks() {
         SimulatedCluster simulation = new SimulatedCluster(2, 1, false);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         reconcileUntil(simulation, reconciler, id, OperationState.WAITING_FOR_OPERATOR);
-        simulation.applyTrigger(id, new Trigger.Cancel("bob"));
+        simulation.cancel(id, "bob");
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.CANCELLED);
         assertThat(step(ended, "restart", 1).state()).isEqualTo(StepState.SKIPPED);
@@ -338,11 +337,11 @@ class OperationReconcilerTest {
     void failsWhenAdminStateIsChangedExternally() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.process(1).outstanding = 1;
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
-        reconciler.reconcile();
+        reconciler.runOnce();
         simulation.tick();
-        reconciler.reconcile();
+        reconciler.runOnce();
         simulation.setAdminState(node(1), AdminState.ENABLED);
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
@@ -366,10 +365,10 @@ class OperationReconcilerTest {
     void waitsForRegionServiceUntilTimeout() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.regionServiceDown = true;
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
         for (int i = 0; i < 20; i++) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         simulation.regionServiceDown = false;
@@ -388,10 +387,10 @@ class OperationReconcilerTest {
     @Test
     void waitsAgainForPeersThatFailBeforeDrainIsStored() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = startAndFailPeers(simulation, reconciler, OperationSpecs.onNode(OperationType.DRAIN, node(1)));
         for (int i = 0; i < 20; i++) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         assertThat(simulation.adminState(1)).isEqualTo(AdminState.ENABLED);
@@ -404,7 +403,7 @@ class OperationReconcilerTest {
     @Test
     void keepsLastServingNodeWhenPeersStayDown() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = startAndFailPeers(simulation, reconciler, OperationSpecs.rollingRestart(1));
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
@@ -417,7 +416,7 @@ class OperationReconcilerTest {
     @Test
     void forcedOperationDrainsLastServingNode() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id =
                 startAndFailPeers(simulation, reconciler, OperationSpecs.forcedOnNode(OperationType.DRAIN, node(1)));
         assertThat(simulation.runUntilFinished(reconciler, id, TIMEOUT).state()).isEqualTo(OperationState.SUCCEEDED);
@@ -426,10 +425,10 @@ class OperationReconcilerTest {
 
     /** Starts the operation on node-1. All other nodes fail while a region-service outage delays the drain. */
     private static OperationId startAndFailPeers(
-            SimulatedCluster simulation, OperationReconciler reconciler, OperationSpec spec) {
+            SimulatedCluster simulation, Controller<OperationId> reconciler, OperationSpec spec) {
         OperationId id = simulation.start(spec);
         simulation.regionServiceDown = true;
-        reconciler.reconcile();
+        reconciler.runOnce();
         simulation.tick();
         assertThat(step(simulation.operation(id), "drain", 1).state()).isEqualTo(StepState.RUNNING);
         simulation.process(2).down = true;
@@ -443,13 +442,13 @@ class OperationReconcilerTest {
     void doesNotWithdrawNodeThatRecoversLate() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.healthFrozen = true;
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         while (simulation.operation(id).steps().stream()
                 .noneMatch(step -> step.kind().equals("withdraw"))) {
             simulation.regionServiceDown =
                     step(simulation.operation(id), "await-traffic", 1).state() == StepState.RUNNING;
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         simulation.healthFrozen = false;
@@ -464,11 +463,11 @@ class OperationReconcilerTest {
     @Test
     void resumesAfterHealthServiceOutage() {
         SimulatedCluster simulation = new SimulatedCluster(2, 1, true);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         simulation.healthServiceDown = true;
         for (int i = 0; i < 100; i++) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         assertThat(step(simulation.operation(id), "await-healthy", 1).state()).isEqualTo(StepState.RUNNING);
@@ -479,15 +478,15 @@ class OperationReconcilerTest {
     @Test
     void longStoreOutageDoesNotTimeOutSteps() {
         SimulatedCluster simulation = new SimulatedCluster(2, 1, true);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         while (simulation.restarted.isEmpty()) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         simulation.store.startOutage();
         for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(reconciler::reconcile).isInstanceOf(StoreUnavailableException.class);
+            reconciler.runOnce();
             simulation.time.advance(Duration.ofMinutes(10));
         }
         simulation.store.endOutage();
@@ -502,11 +501,11 @@ class OperationReconcilerTest {
         OperationId id = simulation.start(OperationSpecs.rollingRestart(maxUnavailable));
         int crashes = 0;
         while (!simulation.operation(id).state().isFinal()) {
-            OperationReconciler reconciler = simulation.newReconciler("replica-" + crashes);
+            Controller<OperationId> reconciler = simulation.newReconciler("replica-" + crashes);
             var version = simulation.operation(id).version();
             int iterations = 0;
             while (simulation.operation(id).version().equals(version)) {
-                reconciler.reconcile();
+                reconciler.runOnce();
                 simulation.tick();
                 assertThat(++iterations).isLessThan(1_000);
             }
@@ -522,7 +521,7 @@ class OperationReconcilerTest {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.process(1).outstanding = 1;
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
-        simulation.newReconciler("dies").reconcile();
+        simulation.newReconciler("dies").runOnce();
         simulation.process(1).outstanding = 0;
         Instant crashedAt = simulation.time.instant();
         simulation.runUntilFinished(simulation.newReconciler("survivor"), id, TIMEOUT);
@@ -533,10 +532,10 @@ class OperationReconcilerTest {
     @Test
     void stoppingReplicaReleasesOperationsImmediately() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
-        OperationReconciler first = simulation.newReconciler("first");
+        Controller<OperationId> first = simulation.newReconciler("first");
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
-        first.reconcile();
-        first.releaseLeases();
+        first.runOnce();
+        first.stop();
         Instant stop = simulation.time.instant();
         simulation.runUntilFinished(simulation.newReconciler("second"), id, TIMEOUT);
         assertThat(Duration.between(stop, simulation.time.instant())).isLessThan(Duration.ofSeconds(1));
@@ -545,12 +544,12 @@ class OperationReconcilerTest {
     @Test
     void onlyLeaseHolderRunsOperation() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
-        OperationReconciler first = simulation.newReconciler("first");
-        OperationReconciler second = simulation.newReconciler("second");
+        Controller<OperationId> first = simulation.newReconciler("first");
+        Controller<OperationId> second = simulation.newReconciler("second");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
         for (int i = 0; i < 500 && !simulation.operation(id).state().isFinal(); i++) {
-            first.reconcile();
-            second.reconcile();
+            first.runOnce();
+            second.runOnce();
             simulation.tick();
         }
         assertThat(simulation.operation(id).state()).isEqualTo(OperationState.SUCCEEDED);
@@ -562,15 +561,7 @@ class OperationReconcilerTest {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
         simulation.setAdminState(node(1), AdminState.DRAINING);
-        simulation.replaceSteps(
-                id,
-                List.of(new OperationStep(
-                        "levitate",
-                        Optional.of(node(1)),
-                        StepState.RUNNING,
-                        Optional.of(simulation.time.instant()),
-                        Optional.empty(),
-                        "")));
+        simulation.replaceSteps(id, List.of(unsupportedStep().running(simulation.time.instant(), false, "")));
         Instant start = simulation.time.instant();
         Operation ended = simulation.runUntilFinished(simulation.newReconciler("a"), id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
@@ -593,11 +584,12 @@ class OperationReconcilerTest {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         OperationId id = simulation.start(OperationSpecs.onNode(OperationType.DRAIN, node(1)));
         List<OperationStep> steps = simulation.operation(id).steps();
-        simulation.replaceSteps(id, List.of(OperationStep.pending("levitate", node(1))));
-        OperationReconciler old = simulation.newReconciler("old");
-        old.reconcile();
+        simulation.replaceSteps(id, List.of(unsupportedStep()));
+        Controller<OperationId> old = simulation.newReconciler("old");
+        old.runOnce();
+        old.runOnce(); // Releases the lease.
         simulation.replaceSteps(id, steps);
-        simulation.newReconciler("new").reconcile();
+        simulation.newReconciler("new").runOnce();
         assertThat(step(simulation.operation(id), "drain", 1).state()).isEqualTo(StepState.RUNNING);
     }
 
@@ -605,13 +597,13 @@ class OperationReconcilerTest {
     void countsOperationsStepsAndFailedHooks() {
         SimulatedCluster simulation = new SimulatedCluster(3, 1, true);
         simulation.hookFailureStatus = Optional.of(HttpStatus.FORBIDDEN);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(1));
-        reconciler.reconcile();
+        reconciler.runOnce();
         assertThat(simulation.meters.get("holdfast.operations.running").gauge().value())
                 .isEqualTo(1);
         simulation.runUntilFinished(reconciler, id, TIMEOUT);
-        reconciler.reconcile();
+        reconciler.runOnce();
         assertThat(simulation.meters.get("holdfast.operations.running").gauge().value())
                 .isZero();
         assertThat(simulation
@@ -642,14 +634,14 @@ class OperationReconcilerTest {
     void rollingRestartScalesLinearlyWithNodeCount() {
         // With 40,000 steps, a quadratic algorithm would not finish.
         SimulatedCluster simulation = new SimulatedCluster(5_000, 5, true);
-        OperationReconciler reconciler = simulation.newReconciler("a");
+        Controller<OperationId> reconciler = simulation.newReconciler("a");
         OperationId id = simulation.start(OperationSpecs.rollingRestart(100));
         for (int i = 0; i < 50; i++) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         assertThat(simulation.restarted).hasSizeGreaterThanOrEqualTo(100);
-        simulation.applyTrigger(id, new Trigger.Cancel("bob"));
+        simulation.cancel(id, "bob");
         Operation ended = simulation.runUntilFinished(reconciler, id, TIMEOUT);
         assertThat(ended.state()).isEqualTo(OperationState.CANCELLED);
         assertThat(ended.steps().stream().map(OperationStep::state))
@@ -658,9 +650,9 @@ class OperationReconcilerTest {
     }
 
     private static void reconcileUntil(
-            SimulatedCluster simulation, OperationReconciler reconciler, OperationId id, OperationState state) {
+            SimulatedCluster simulation, Controller<OperationId> reconciler, OperationId id, OperationState state) {
         for (int i = 0; i < 1_000 && simulation.operation(id).state() != state; i++) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             simulation.tick();
         }
         assertThat(simulation.operation(id).state()).isEqualTo(state);
@@ -671,5 +663,9 @@ class OperationReconcilerTest {
                 .filter(step -> step.kind().equals(kind) && step.node().equals(Optional.of(node(number))))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static OperationStep unsupportedStep() {
+        return OperationStep.pending("levitate/node-1", "levitate", Optional.of(node(1)), Map.of(), List.of());
     }
 }

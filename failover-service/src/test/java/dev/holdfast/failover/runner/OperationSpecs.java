@@ -2,7 +2,7 @@ package dev.holdfast.failover.runner;
 
 import dev.holdfast.failover.operation.OperationParameters;
 import dev.holdfast.failover.operation.OperationSpec;
-import dev.holdfast.model.operation.OperationType;
+import dev.holdfast.failover.operation.OperationType;
 import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Optional;

@@ -18,7 +18,7 @@ import dev.holdfast.failover.client.RestartHookClient;
 import dev.holdfast.failover.command.OperationCommands;
 import dev.holdfast.failover.operation.OperationSpec;
 import dev.holdfast.failover.operation.OperationTimeouts;
-import dev.holdfast.failover.operation.Trigger;
+import dev.holdfast.failover.operation.StepKind;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.ProbeOutcome;
@@ -28,9 +28,6 @@ import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationStep;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
@@ -44,8 +41,17 @@ import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.topology.RestartHook;
 import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.platform.operation.OperationEngine;
+import dev.holdfast.platform.operation.Operations;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationStep;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.time.Duration;
@@ -59,6 +65,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -84,8 +91,9 @@ public final class SimulatedCluster {
             Duration.ofSeconds(30),
             Duration.ofSeconds(40),
             Duration.ofMinutes(5),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(5));
+            Duration.ofSeconds(30));
+
+    public static final Duration RESUME_GRACE = Duration.ofSeconds(5);
     public static final OperationTimings TIMINGS =
             new OperationTimings(Duration.ofMillis(200), Duration.ofSeconds(5), Duration.ofSeconds(1));
     private static final Duration BOOT_TIME = Duration.ofSeconds(3);
@@ -106,8 +114,7 @@ public final class SimulatedCluster {
     private final Map<String, NodeId> restartsByKey = new HashMap<>();
     private Optional<Integer> maxUnavailable = Optional.empty();
     private final AtomicLong ids = new AtomicLong();
-    private final OperationCommands commands =
-            new OperationCommands(TIMEOUTS, () -> new UUID(0, ids.incrementAndGet()));
+    private final OperationCommands commands = new OperationCommands(() -> new UUID(0, ids.incrementAndGet()));
 
     /** The process behind a node. */
     public static final class NodeProcess {
@@ -177,8 +184,7 @@ public final class SimulatedCluster {
                 .build();
     }
 
-    public OperationReconciler newReconciler(String holder) {
-        OperationMetrics metrics = new OperationMetrics(meters);
+    public Controller<OperationId> newReconciler(String holder) {
         ActionExecutor actions = new ActionExecutor(
                 new ActionExecutor.Clients(
                         new AdminStateClient(
@@ -193,15 +199,15 @@ public final class SimulatedCluster {
                 TIMINGS,
                 Runnable::run,
                 time::nanos,
-                metrics);
-        return new OperationReconciler(
-                new OperationReconciler.SharedState(store, store),
-                actions,
-                TIMEOUTS,
-                TIMINGS,
-                holder,
-                time::nanos,
-                metrics);
+                meters);
+        ReconcilerRuntime runtime = new ReconcilerRuntime(store, store, holder, time::nanos, meters);
+        return runtime.controller(
+                new ControllerOptions("operations", 1, TIMINGS.leaseTimeToLive(), TIMINGS.retryDelay()),
+                new OperationEngine(
+                        runtime,
+                        () -> store.read(StateView::revision),
+                        new OperationEngine.Options("failover-service", TIMINGS.tickInterval(), RESUME_GRACE),
+                        actions.handlers(TIMEOUTS)));
     }
 
     /** Starts the operation as the API does. */
@@ -211,10 +217,19 @@ public final class SimulatedCluster {
                 .id();
     }
 
-    /** Confirms or cancels as the API does. Has no effect if the operation does not accept the trigger. */
-    public void applyTrigger(OperationId id, Trigger trigger) {
+    /** Cancels as the API does. Has no effect if the operation does not accept the request. */
+    public void cancel(OperationId id, String operator) {
+        request(change -> Operations.cancel(change, id, operator));
+    }
+
+    /** Confirms as the API does. Has no effect if the operation does not accept the request. */
+    public void confirm(OperationId id, String operator, Optional<NodeId> node) {
+        request(change -> Operations.confirm(change, id, node.map(StepKind.RESTART::stepId), operator));
+    }
+
+    private void request(Function<StateChange, Operation> command) {
         try {
-            store.change(change -> commands.applyTrigger(change, id, trigger));
+            store.change(command);
         } catch (ProblemException rejected) {
             assertThat(rejected.code()).isEqualTo(ProblemCode.OPERATION_NOT_WAITING);
         }
@@ -226,19 +241,7 @@ public final class SimulatedCluster {
             Operation now = change.operation(id).orElseThrow();
             change.record(JournalEntry.of(EventType.OPERATION_STEP_STARTED, "test", "other steps")
                     .about(SHOP));
-            return change.put(new Operation(
-                    id,
-                    now.type(),
-                    now.cluster(),
-                    now.node(),
-                    now.state(),
-                    now.parameters(),
-                    steps,
-                    now.startedBy(),
-                    now.startedAt(),
-                    now.endedAt(),
-                    now.outcome(),
-                    now.version()));
+            return change.put(now.with(now.state(), steps));
         });
     }
 
@@ -268,11 +271,11 @@ public final class SimulatedCluster {
     }
 
     /** Runs until the operation finishes, and fails if that takes longer than {@code timeout}. */
-    public Operation runUntilFinished(OperationReconciler reconciler, OperationId id, Duration timeout) {
+    public Operation runUntilFinished(Controller<OperationId> reconciler, OperationId id, Duration timeout) {
         for (Duration elapsed = Duration.ZERO;
                 elapsed.compareTo(timeout) <= 0;
                 elapsed = elapsed.plus(TIMINGS.tickInterval())) {
-            reconciler.reconcile();
+            reconciler.runOnce();
             Operation now = operation(id);
             if (now.state().isFinal()) {
                 return now;

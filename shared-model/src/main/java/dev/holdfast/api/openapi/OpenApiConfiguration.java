@@ -3,7 +3,6 @@ package dev.holdfast.api.openapi;
 import dev.holdfast.model.deployment.HostId;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.OperationId;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.routing.RoutingControlId;
@@ -46,7 +45,6 @@ public class OpenApiConfiguration {
                 RoutingControlId.class,
                 new StringSchema().pattern(RoutingControlId.PATTERN).example("eu/shop"));
         schemas.replaceWithSchema(Lsn.class, new StringSchema().example("16/B374D848"));
-        schemas.replaceWithSchema(OperationId.class, new StringSchema().format("uuid"));
         schemas.replaceWithSchema(Endpoint.class, new StringSchema().example("10.0.0.7:8080"));
         schemas.replaceWithSchema(DnsName.class, new StringSchema().example("orders.example.org."));
         schemas.replaceWithSchema(Duration.class, new StringSchema().example("500ms"));

@@ -38,14 +38,14 @@ class ReplicaTakeoverIT {
         }
         Map<String, Integer> before = suite.restarts();
         try (OpenLoopLoad load = OpenLoopLoad.start(suite.gateway())) {
-            String operation = "/api/v1/operations/"
-                    + control.post(DistributedSuite.CLUSTER + "/rolling-restart")
-                            .path("id")
-                            .asString();
+            String id = control.post(DistributedSuite.CLUSTER + "/rolling-restart")
+                    .path("id")
+                    .asString();
+            String operation = "/api/v1/operations/" + id;
             await("the first node is restarted")
                     .atMost(TIMEOUT)
                     .until(() -> !suite.restarts().equals(before));
-            String frozen = freezeLeaseHolder("operation-sample", Services.FAILOVER);
+            String frozen = freezeLeaseHolder("operation-" + id, Services.FAILOVER);
             await("the other replica completes the operation")
                     .atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(IOException.class)

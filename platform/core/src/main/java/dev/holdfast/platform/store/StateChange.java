@@ -5,7 +5,6 @@ import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
@@ -17,6 +16,7 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.platform.store.operation.Operation;
 import java.util.Collection;
 import java.util.List;
 
@@ -86,11 +86,11 @@ public interface StateChange extends StateView {
     /** Deletes the resource with these key parts, if it exists, and the resources that it owns. */
     void delete(ResourceType<?> type, Object... key);
 
-    /**
-     * Stores the operation. A cluster can have at most one active operation, and each operation needs its own event and
-     * revision.
-     */
+    /** Stores the operation. Unfinished operations cannot share a lock, and each needs its own event and revision. */
     Operation put(Operation operation);
+
+    /** Marks the schedule's due times up to {@link #now} as handled. Needs no journal event. */
+    void advanceSchedule(String schedule);
 
     /**
      * Stores an opinion and appends it to the observation history. It needs no journal event and has no version. The

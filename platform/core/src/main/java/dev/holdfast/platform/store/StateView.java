@@ -6,9 +6,6 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
@@ -22,6 +19,9 @@ import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.model.traffic.ClusterTraffic;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -116,6 +116,9 @@ public interface StateView {
     List<JournalEvent> journal(JournalFilter filter, Optional<Revision> before, int limit);
 
     Optional<Operation> operation(OperationId id);
+
+    /** Returns the time up to which the schedule's due times have been handled, or empty for a new schedule. */
+    Optional<Instant> scheduledUntil(String schedule);
 
     /** Returns the unfinished operations, oldest first. */
     List<Operation> activeOperations();

@@ -5,7 +5,6 @@ import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.healthy;
 import static dev.holdfast.model.StoreFixtures.node;
-import static dev.holdfast.model.StoreFixtures.operation;
 import static dev.holdfast.model.StoreFixtures.opinion;
 import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;

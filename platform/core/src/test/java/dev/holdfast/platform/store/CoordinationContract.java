@@ -1,9 +1,7 @@
 package dev.holdfast.platform.store;
 
 import static dev.holdfast.model.StoreFixtures.SOME_TIME;
-import static dev.holdfast.model.StoreFixtures.ended;
 import static dev.holdfast.model.StoreFixtures.entry;
-import static dev.holdfast.model.StoreFixtures.operation;
 import static dev.holdfast.model.StoreFixtures.opinion;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,8 +14,8 @@ import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.operation.Operation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -148,7 +146,20 @@ abstract class CoordinationContract extends StoreContractBase {
     }
 
     @Test
-    void aClusterHasOneActiveOperationAtATime() {
+    void advancesEachScheduleToTheTimeOfTheChange() {
+        assertThat(find(view -> view.scheduledUntil("nightly"))).isEmpty();
+        for (int run = 0; run < 2; run++) {
+            Instant before = store.read(StateView::now);
+            change(change -> change.advanceSchedule("nightly"));
+
+            assertThat(find(view -> view.scheduledUntil("nightly")).orElseThrow())
+                    .isBetween(before.minusNanos(1_000), store.read(StateView::now));
+        }
+        assertThat(find(view -> view.scheduledUntil("weekly"))).isEmpty();
+    }
+
+    @Test
+    void oneActiveOperationHoldsALockAtATime() {
         Operation first = putOperation(operation(1, "shop"));
         putOperation(operation(2, "cart"));
 

@@ -26,6 +26,7 @@ class PostgresStoreIT extends ClusterStateStoreContract {
         execute("TRUNCATE region, zone, cluster, cluster_primary, cluster_spares, cluster_traffic, routing_control,"
                 + " resource, node, node_health,"
                 + " node_heartbeat, observer, observer_isolation, opinion, observation, operation, lease,"
+                + " operation_schedule,"
                 + " idempotency_key, journal_cursor");
         return new StoreComponents(
                 opened.store(), opened.leases(), opened.observers(), opened.heartbeats(), opened.retention());

@@ -3,20 +3,27 @@ package dev.holdfast.platform.store;
 import static dev.holdfast.model.StoreFixtures.cluster;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.node;
-import static dev.holdfast.model.StoreFixtures.operation;
 import static dev.holdfast.model.StoreFixtures.region;
 
+import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.OperationSubject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -93,6 +100,28 @@ abstract class StoreContractBase {
             change.record(entry(EventType.REGION_DECLARED));
             return change.put(region(id, zones));
         });
+    }
+
+    /** Returns a RUNNING operation that locks the cluster and whose ID is derived from {@code number}. */
+    static Operation operation(long number, String cluster) {
+        return new Operation(
+                new OperationId(new UUID(0, number)),
+                "ROLLING_RESTART",
+                OperationSubject.of(new ClusterId(cluster), Optional.empty()),
+                List.of("nodes/" + cluster),
+                Optional.of(new OperationId(new UUID(1, number))),
+                OperationState.RUNNING,
+                Map.of("maxUnavailable", 1, "reason", "a new version"),
+                List.of(OperationStep.pending("drain/node-1", "drain", Optional.of(NODE_1), Map.of(), List.of())),
+                "tester",
+                StoreFixtures.SOME_TIME.plusSeconds(number),
+                Optional.empty(),
+                Optional.empty(),
+                Revision.NONE);
+    }
+
+    static Operation ended(Operation operation, Instant at) {
+        return operation.ended(OperationState.SUCCEEDED, at, "all nodes restarted");
     }
 
     Operation putOperation(Operation operation) {

@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.operation.OperationStep;
+import dev.holdfast.platform.store.operation.OperationStep;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;

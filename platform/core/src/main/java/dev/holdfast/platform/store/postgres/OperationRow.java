@@ -1,12 +1,12 @@
 package dev.holdfast.platform.store.postgres;
 
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.OperationType;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationSubject;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -30,11 +30,20 @@ class OperationRow {
     @Id
     UUID id;
 
-    @Enumerated(EnumType.STRING)
-    OperationType type;
+    String type;
 
-    @Column(name = "cluster_id")
-    String cluster;
+    @Column(name = "subject_kind")
+    String subjectKind;
+
+    @Column(name = "subject_name")
+    String subjectName;
+
+    @ColumnTransformer(write = "cast(? as jsonb)")
+    String locks;
+
+    @Column(name = "parent_id")
+    @Nullable
+    UUID parent;
 
     @Column(name = "node_id")
     @Nullable
@@ -70,8 +79,11 @@ class OperationRow {
     OperationRow(Operation operation) {
         this.id = operation.id().value();
         this.type = operation.type();
-        this.cluster = operation.cluster().value();
-        this.node = operation.node().map(NodeId::value).orElse(null);
+        this.subjectKind = operation.subject().kind();
+        this.subjectName = operation.subject().name();
+        this.locks = ColumnCodec.write(operation.locks());
+        this.parent = operation.parent().map(OperationId::value).orElse(null);
+        this.node = operation.subject().node().map(NodeId::value).orElse(null);
         this.state = operation.state();
         this.parameters = ColumnCodec.write(operation.parameters());
         this.steps = ColumnCodec.write(operation.steps());
@@ -86,8 +98,10 @@ class OperationRow {
         return new Operation(
                 new OperationId(id),
                 type,
-                new ClusterId(cluster),
-                Optional.ofNullable(node).map(NodeId::new),
+                new OperationSubject(
+                        subjectKind, subjectName, Optional.ofNullable(node).map(NodeId::new)),
+                List.of(ColumnCodec.read(locks, String[].class)),
+                Optional.ofNullable(parent).map(OperationId::new),
                 state,
                 ColumnCodec.readValues(parameters),
                 ColumnCodec.readSteps(steps),
@@ -102,7 +116,9 @@ class OperationRow {
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before) {
         return (row, query, criteria) -> {
             List<Predicate> predicates = new ArrayList<>();
-            cluster.ifPresent(id -> predicates.add(criteria.equal(row.get("cluster"), id.value())));
+            cluster.ifPresent(id -> predicates.add(criteria.and(
+                    criteria.equal(row.get("subjectKind"), OperationSubject.CLUSTER),
+                    criteria.equal(row.get("subjectName"), id.value()))));
             state.ifPresent(one -> predicates.add(criteria.equal(row.get("state"), one)));
             before.ifPresent(next -> predicates.add(criteria.lessThan(row.get("version"), next.value())));
             return criteria.and(predicates);

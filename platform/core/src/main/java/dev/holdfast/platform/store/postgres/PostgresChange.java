@@ -6,7 +6,6 @@ import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
@@ -26,6 +25,7 @@ import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StoreUnavailableException;
+import dev.holdfast.platform.store.operation.Operation;
 import java.sql.ResultSet;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -326,9 +326,24 @@ final class PostgresChange extends PostgresView implements StateChange {
     public Operation put(Operation operation) {
         Optional<Operation> stored = operation(operation.id());
         requireVersion("operation " + operation.id(), stored.map(Operation::version), operation.version());
+        // Changes are serialized, and the locks of an operation never change.
+        if (stored.isEmpty() && activeOperations().stream().anyMatch(other -> operation.holdsAny(other.locks()))) {
+            throw new IllegalStateException("another operation holds one of the locks " + operation.locks());
+        }
         OperationRow row = new OperationRow(operation.withVersion(latest));
         write(stored.isPresent(), row);
         return row.toOperation();
+    }
+
+    @Override
+    public void advanceSchedule(String schedule) {
+        tables.jdbc()
+                .sql("""
+            INSERT INTO operation_schedule (name, scheduled_until) VALUES (:name, :now)
+            ON CONFLICT (name) DO UPDATE SET scheduled_until = excluded.scheduled_until""")
+                .param("name", schedule)
+                .param("now", now().atOffset(ZoneOffset.UTC))
+                .update();
     }
 
     @Override

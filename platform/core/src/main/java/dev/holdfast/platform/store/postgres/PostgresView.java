@@ -6,9 +6,6 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
@@ -24,6 +21,9 @@ import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -288,6 +288,16 @@ class PostgresView implements StateView {
     @Override
     public Optional<Operation> operation(OperationId id) {
         return find(OperationRow.class, id.value()).map(OperationRow::toOperation);
+    }
+
+    @Override
+    public Optional<Instant> scheduledUntil(String schedule) {
+        return tables.jdbc()
+                .sql("SELECT scheduled_until FROM operation_schedule WHERE name = :name")
+                .param("name", schedule)
+                .query(OffsetDateTime.class)
+                .optional()
+                .map(OffsetDateTime::toInstant);
     }
 
     @Override

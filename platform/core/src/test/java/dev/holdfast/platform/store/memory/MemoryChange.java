@@ -9,7 +9,6 @@ import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
@@ -27,6 +26,7 @@ import dev.holdfast.platform.store.LeaseLostException;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StaleVersionException;
 import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.operation.Operation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -267,13 +267,17 @@ final class MemoryChange extends MemoryView implements StateChange {
     }
 
     @Override
+    public void advanceSchedule(String schedule) {
+        tables().schedules.put(schedule, asStored(now()));
+    }
+
+    @Override
     public Operation put(Operation operation) {
         requireVersion(
                 "operation " + operation.id(), operation(operation.id()).map(Operation::version), operation.version());
-        boolean clash = !operation.state().isFinal()
-                && active().anyMatch(other -> other.cluster().equals(operation.cluster())
-                        && !other.id().equals(operation.id()));
-        require(!clash, "cluster " + operation.cluster() + " has another active operation");
+        boolean clash = active().anyMatch(other ->
+                operation.holdsAny(other.locks()) && !other.id().equals(operation.id()));
+        require(!clash, "another operation holds one of the locks " + operation.locks());
         boolean shared = tables().operations.values().stream()
                 .anyMatch(other ->
                         other.version().equals(revision()) && !other.id().equals(operation.id()));
@@ -281,8 +285,9 @@ final class MemoryChange extends MemoryView implements StateChange {
         Operation stored = new Operation(
                 operation.id(),
                 operation.type(),
-                operation.cluster(),
-                operation.node(),
+                operation.subject(),
+                operation.locks(),
+                operation.parent(),
                 operation.state(),
                 asStored(operation.parameters()),
                 operation.steps(),

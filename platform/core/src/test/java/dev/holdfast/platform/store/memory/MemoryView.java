@@ -9,9 +9,6 @@ import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
@@ -27,6 +24,9 @@ import dev.holdfast.platform.store.IdempotencyRecord;
 import dev.holdfast.platform.store.ResourceQuery;
 import dev.holdfast.platform.store.ResourceType;
 import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -262,6 +262,11 @@ class MemoryView implements StateView, AutoCloseable {
     }
 
     @Override
+    public Optional<Instant> scheduledUntil(String schedule) {
+        return Optional.ofNullable(tables().schedules.get(schedule));
+    }
+
+    @Override
     public List<Operation> activeOperations() {
         return active().sorted(Comparator.comparing(Operation::startedAt)
                         .thenComparing(operation -> operation.id().toString()))
@@ -277,7 +282,8 @@ class MemoryView implements StateView, AutoCloseable {
     public List<Operation> operations(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before, int limit) {
         return tables().operations.values().stream()
-                .filter(operation -> cluster.isEmpty() || cluster.get().equals(operation.cluster()))
+                .filter(operation ->
+                        cluster.isEmpty() || cluster.equals(operation.subject().cluster()))
                 .filter(operation -> state.isEmpty() || state.get() == operation.state())
                 .filter(operation -> before.isEmpty() || before.get().isAfter(operation.version()))
                 .sorted(Comparator.comparing(Operation::version).reversed())

@@ -12,6 +12,7 @@ import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.traffic.Fault;
+import dev.holdfast.platform.store.operation.OperationStep;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -47,5 +48,11 @@ class StoreFormatsTest {
                         "cluster_spares.paused", ClusterPrimary.Pause.class,
                         "cluster_spares.pending_work", PendingSpareWork.class,
                         "failover_pause.pause", ClusterPrimary.Pause.class));
+    }
+
+    @Test
+    void operationFormatsAreUnchanged() {
+        StoredFormat.verify(
+                "operation", Map.of("operation.steps", OperationStep[].class, "operation.locks", String[].class));
     }
 }

@@ -1,9 +1,5 @@
 package dev.holdfast.failover.operation;
 
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
-import dev.holdfast.model.operation.StepState;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
@@ -11,23 +7,32 @@ import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RestartHook;
+import dev.holdfast.platform.operation.StepHandler;
+import dev.holdfast.platform.operation.StepResult;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** A step together with the state of its operation, as queried by guards, actions and status messages. */
-record StepContext(OperationProgress progress, OperationStep step) {
+/** The handler of one step on one node, and the facts that its guards, actions and status messages query. */
+record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) implements StepHandler<Action> {
 
     /** For this long, a primary that is restarted in place is not failed over, although it accepts no writes. */
     private static final Duration IN_PLACE_RESTART_TIMEOUT = Duration.ofMinutes(1);
 
     OperationSnapshot snapshot() {
-        return progress.snapshot();
+        return rules.snapshot();
     }
 
-    StepKind kind() {
-        return StepKind.of(step);
+    Operation operation() {
+        return rules.graph().operation();
     }
 
     NodeId nodeId() {
@@ -35,7 +40,7 @@ record StepContext(OperationProgress progress, OperationStep step) {
     }
 
     Optional<Node> node() {
-        return progress.node(nodeId());
+        return rules.node(nodeId());
     }
 
     ClusterState.ClusterSnapshot clusterSnapshot() {
@@ -49,7 +54,7 @@ record StepContext(OperationProgress progress, OperationStep step) {
     }
 
     OperationParameters parameters() {
-        return progress.parameters();
+        return rules.parameters();
     }
 
     Optional<RestartHook> restartHook() {
@@ -60,47 +65,95 @@ record StepContext(OperationProgress progress, OperationStep step) {
         return node().filter(node -> node.adminState() == state).isPresent();
     }
 
-    /** Returns whether the operation is stopping early, because it was canceled or a step failed. */
     boolean isStopping() {
-        return progress.state() == OperationState.CANCELLING || progress.hasFailed();
+        return rules.graph().isStopping();
     }
 
-    /** Returns whether a stopping operation still needs this step to leave the node in a safe state. */
-    boolean isNeededForSafety() {
-        boolean intact = !progress.hasFailed(nodeId());
-        return switch (kind()) {
-            case WITHDRAW -> true;
-            case ENABLE -> intact && (hasStarted(StepKind.DRAIN) || hasStarted(StepKind.RESTART));
-            case AWAIT_HEALTHY -> intact && hasStarted(StepKind.RESTART);
-            case AWAIT_PEERS, DRAIN, AWAIT_IDLE, MAINTENANCE, RESTART, AWAIT_TRAFFIC -> false;
-            case AWAIT_STANDBYS, SWITCH_OVER, RESTART_SERVER, AWAIT_REPLICATION -> false;
+    @Override
+    public Optional<StepResult> evaluate() {
+        return firstResult(false);
+    }
+
+    @Override
+    public StepResult onTimeout() {
+        return firstResult(true).orElseThrow();
+    }
+
+    private Optional<StepResult> firstResult(boolean timedOut) {
+        return OperationTransitions.of(kind).stream()
+                .filter(transition -> transition.guard().isTimeout() == timedOut
+                        && transition.guard().holds(this))
+                .findFirst()
+                .map(transition -> new StepResult(
+                        transition.to(), OperationMessages.stepDetail(transition, this), evidence(transition)));
+    }
+
+    private Map<String, Object> evidence(StepTransition transition) {
+        Map<String, Object> evidence = new HashMap<>();
+        evidence.put("reason", transition.guard().description());
+        evidence.put("action", transition.reason());
+        node().ifPresent(node -> {
+            evidence.put("adminState", node.adminState().name());
+            evidence.put("peersInService", peersInService());
+        });
+        return evidence;
+    }
+
+    @Override
+    public Optional<Action> action() {
+        return node().flatMap(node -> StepActions.of(this, node));
+    }
+
+    @Override
+    public String runningDetail() {
+        return OperationMessages.startedDetail(this);
+    }
+
+    @Override
+    public Optional<String> skipReason() {
+        return node().isEmpty() ? Optional.of(nodeId() + " was deleted.") : Optional.empty();
+    }
+
+    @Override
+    public boolean requiresApproval() {
+        return kind == StepKind.RESTART && restartHook().isEmpty();
+    }
+
+    /** A canceled drain enables the node again, and a restarted node that receives no traffic is withdrawn. */
+    @Override
+    public Optional<OperationStep> compensation() {
+        if (kind == StepKind.DRAIN && operation().state() == OperationState.CANCELLING && !hasNodeFailed()) {
+            return Optional.of(StepKind.ENABLE.step(nodeId(), List.of()));
+        }
+        if (kind == StepKind.AWAIT_TRAFFIC
+                && step.state() == StepState.FAILED
+                && rules.type() == OperationType.ROLLING_RESTART) {
+            return Optional.of(StepKind.WITHDRAW.step(nodeId(), List.of()));
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isNeededWhenStopping() {
+        boolean needed = switch (kind) {
+            case ENABLE -> hasStarted(StepKind.DRAIN) || hasStarted(StepKind.RESTART);
+            case AWAIT_HEALTHY -> hasStarted(StepKind.RESTART);
+            default -> false;
         };
+        return needed && !hasNodeFailed();
     }
 
-    /**
-     * Returns whether this step, the first unfinished one of its node, may start. Nodes start in order, up to
-     * {@code maxUnavailable} at a time within one zone.
-     */
-    boolean canStart() {
-        return !kind().isFirstStepOfNode() || canStartNode();
-    }
-
-    private boolean canStartNode() {
-        Set<NodeId> inProgress = progress.nodesInProgress();
-        return progress.isNextToStart(step)
-                && inProgress.size() < parameters().maxUnavailable().orElse(1)
-                && inProgress.stream()
-                        .flatMap(other -> progress.node(other).stream())
-                        .allMatch(other -> node().filter(own -> RestartOrder.inSameZone(own, other))
-                                .isPresent());
+    @Override
+    public boolean canStart() {
+        return !StepKind.isFirstStepOfNode(step) || rules.canStartNode(step, node().orElseThrow());
     }
 
     long peersInService() {
-        return progress.peersInService(nodeId());
+        return rules.peersInService(nodeId());
     }
 
     long peersNeeded() {
-        return progress.peersNeeded(nodeId());
+        return rules.peersNeeded(nodeId());
     }
 
     /** Returns whether the node may be taken out of service. */
@@ -123,17 +176,8 @@ record StepContext(OperationProgress progress, OperationStep step) {
         };
     }
 
-    /** Returns the step's deadline, extended so that a reconciler outage alone never causes a timeout. */
-    Instant deadline() {
-        Duration timeout = timeout();
-        Instant planned = step.startedAt().orElse(snapshot().now()).plus(timeout);
-        Duration grace = snapshot().timeouts().resumeGrace();
-        Instant afterGap = snapshot().observedSince().plus(timeout.compareTo(grace) < 0 ? timeout : grace);
-        return planned.isAfter(afterGap) ? planned : afterGap;
-    }
-
-    /** Returns how long the step may take. */
-    Duration timeout() {
+    @Override
+    public Duration timeout() {
         OperationTimeouts timeouts = snapshot().timeouts();
         OperationParameters requested = parameters();
         return switch (kind()) {
@@ -155,7 +199,7 @@ record StepContext(OperationProgress progress, OperationStep step) {
             case AWAIT_REPLICATION -> requested.healthyTimeout().orElse(timeouts.healthyTimeout());
             case AWAIT_HEALTHY -> requested.restartTimeout().orElse(timeouts.restartTimeout());
             case AWAIT_TRAFFIC ->
-                snapshot().operation().type() == OperationType.ENABLE
+                rules.type() == OperationType.ENABLE
                         ? requested.timeout().orElse(timeouts.healthyTimeout())
                         : requested.healthyTimeout().orElse(timeouts.healthyTimeout());
         };
@@ -179,7 +223,7 @@ record StepContext(OperationProgress progress, OperationStep step) {
      * cancellation is derived from the record, which then delays the next failover by the fencing timeout.
      */
     boolean isSwitchoverCanceled() {
-        Instant startedAt = step.startedAt().orElse(snapshot().now());
+        Instant startedAt = step.startedAt().orElseThrow();
         return replicationStatus().isStablePrimary(nodeId())
                 && clusterSnapshot()
                         .cluster()
@@ -195,7 +239,7 @@ record StepContext(OperationProgress progress, OperationStep step) {
 
     /** Returns the server restart that this operation requested, or empty if it has not requested one. */
     Optional<MaintenanceTasks.Restart> restart() {
-        return replicationStatus().restart(nodeId(), snapshot().operation().id());
+        return replicationStatus().restart(nodeId(), operation().id());
     }
 
     boolean isRestartInState(MaintenanceTasks.Restart.State state) {
@@ -203,12 +247,16 @@ record StepContext(OperationProgress progress, OperationStep step) {
     }
 
     private boolean hasStarted(StepKind other) {
-        return progress.stepsOf(nodeId()).stream()
-                .anyMatch(any -> StepKind.of(any) == other && any.startedAt().isPresent());
+        return rules.graph()
+                .step(other.stepId(nodeId()))
+                .flatMap(OperationStep::startedAt)
+                .isPresent();
     }
 
-    static boolean isFinished(StepState state) {
-        return state != StepState.PENDING && state != StepState.RUNNING;
+    private boolean hasNodeFailed() {
+        return Arrays.stream(StepKind.values())
+                .flatMap(other -> rules.graph().step(other.stepId(nodeId())).stream())
+                .anyMatch(other -> other.state() == StepState.FAILED);
     }
 
     private static Duration max(Duration one, Duration other) {

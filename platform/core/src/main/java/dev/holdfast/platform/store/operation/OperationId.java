@@ -1,7 +1,8 @@
-package dev.holdfast.model.operation;
+package dev.holdfast.platform.store.operation;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /** Identifies an operation. */
@@ -11,6 +12,11 @@ public record OperationId(@JsonValue UUID value) {
     @JsonCreator
     public static OperationId valueOf(String text) {
         return new OperationId(UUID.fromString(text));
+    }
+
+    /** Returns an ID that depends only on the name, so that every replica computes the same one. */
+    public static OperationId derivedFrom(String name) {
+        return new OperationId(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

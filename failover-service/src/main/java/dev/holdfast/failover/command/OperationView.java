@@ -1,14 +1,13 @@
-package dev.holdfast.api;
+package dev.holdfast.failover.command;
 
 import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.operation.Operation;
-import dev.holdfast.model.operation.OperationId;
-import dev.holdfast.model.operation.OperationState;
-import dev.holdfast.model.operation.OperationStep;
-import dev.holdfast.model.operation.OperationType;
-import dev.holdfast.model.operation.StepState;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.platform.operation.Operations;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.StepState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,19 +21,28 @@ import java.util.Optional;
  */
 public record OperationView(
         OperationId id,
-        OperationType type,
-        ClusterId cluster,
+        String type,
+        Optional<ClusterId> cluster,
         Optional<NodeId> node,
         OperationState state,
         int progressPercent,
         boolean cancellable,
         Map<String, Object> parameters,
-        List<OperationStep> steps,
+        List<Step> steps,
         String startedBy,
         Instant startedAt,
         Optional<Instant> endedAt,
         Optional<String> outcome,
         Revision version) {
+
+    /** One step of an operation. */
+    public record Step(
+            String kind,
+            Optional<NodeId> node,
+            StepState state,
+            Optional<Instant> startedAt,
+            Optional<Instant> endedAt,
+            String detail) {}
 
     public static OperationView of(Operation operation) {
         long done = operation.steps().stream()
@@ -43,17 +51,24 @@ public record OperationView(
         int progress = operation.steps().isEmpty()
                 ? 100
                 : (int) (100 * done / operation.steps().size());
-        boolean cancellable = !operation.state().isFinal() && operation.state() != OperationState.CANCELLING;
         return new OperationView(
                 operation.id(),
                 operation.type(),
-                operation.cluster(),
-                operation.node(),
+                operation.subject().cluster(),
+                operation.subject().node(),
                 operation.state(),
                 progress,
-                cancellable,
+                Operations.isCancellable(operation),
                 operation.parameters(),
-                operation.steps(),
+                operation.steps().stream()
+                        .map(step -> new Step(
+                                step.kind(),
+                                step.node(),
+                                step.state(),
+                                step.startedAt(),
+                                step.endedAt(),
+                                step.detail()))
+                        .toList(),
                 operation.startedBy(),
                 operation.startedAt(),
                 operation.endedAt(),

@@ -1,4 +1,4 @@
-package dev.holdfast.model.operation;
+package dev.holdfast.platform.store.operation;
 
 /** The state of an operation. */
 public enum OperationState {

@@ -1,4 +1,4 @@
-package dev.holdfast.model.operation;
+package dev.holdfast.failover.operation;
 
 /** The type of an operation. */
 public enum OperationType {

@@ -1,0 +1,128 @@
+package dev.holdfast.platform.operation;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.journal.Revision;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.OperationStep;
+import dev.holdfast.platform.store.operation.StepState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Starts, confirms and cancels operations of any type inside the caller's transaction. The service that has registered
+ * the type continues from there. Rejections are thrown as {@link ProblemException}.
+ */
+public final class Operations {
+
+    private Operations() {}
+
+    /** Returns the oldest operation that holds one of the locks. */
+    public static Optional<Operation> lockHolder(StateView view, List<String> locks) {
+        return view.activeOperations().stream()
+                .filter(other -> other.holdsAny(locks))
+                .findFirst();
+    }
+
+    /** Throws {@code operation-in-progress} if an operation holds one of the locks. */
+    public static void requireUnlocked(StateView view, List<String> locks) {
+        lockHolder(view, locks).ifPresent(other -> {
+            throw new ProblemException(
+                    ProblemCode.OPERATION_IN_PROGRESS,
+                    ("%s %s, started by %s, is in progress on %s (state %s). Wait for it at"
+                                    + " /api/v1/operations/%s, or cancel it.")
+                            .formatted(
+                                    other.type(),
+                                    other.id(),
+                                    other.startedBy(),
+                                    other.subject().name(),
+                                    other.state(),
+                                    other.id()));
+        });
+    }
+
+    /** Starts the operation, or throws {@code operation-in-progress} if one of its locks is held. */
+    public static Operation start(
+            StateChange change,
+            OperationId id,
+            OperationDefinition definition,
+            Optional<OperationId> parent,
+            String startedBy) {
+        requireUnlocked(change, definition.locks());
+        Operation operation = new Operation(
+                id,
+                definition.type(),
+                definition.subject(),
+                definition.locks(),
+                parent,
+                OperationState.RUNNING,
+                definition.parameters(),
+                definition.steps(),
+                startedBy,
+                change.now(),
+                Optional.empty(),
+                Optional.empty(),
+                Revision.NONE);
+        change.record(OperationJournal.started(operation));
+        return change.put(operation);
+    }
+
+    /** Returns the operation, or throws {@code operation-not-found}. */
+    public static Operation require(StateView view, OperationId id) {
+        return view.operation(id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.OPERATION_NOT_FOUND,
+                        "Operation " + id + " does not exist; finished operations are retained for a limited time."));
+    }
+
+    public static boolean isCancellable(Operation operation) {
+        return !operation.state().isFinal() && operation.state() != OperationState.CANCELLING;
+    }
+
+    /** Requests a safe stop, or throws {@code operation-not-waiting} if it has ended or is being canceled. */
+    public static Operation cancel(StateChange change, OperationId id, String operator) {
+        Operation operation = require(change, id);
+        if (!isCancellable(operation)) {
+            throw notAccepted(operation, "cancel");
+        }
+        Operation cancelling = operation.with(OperationState.CANCELLING, operation.steps());
+        change.record(OperationJournal.stateChanged(cancelling, operator));
+        return change.put(cancelling);
+    }
+
+    /**
+     * Completes a step that awaits approval, or throws {@code operation-not-waiting}.
+     *
+     * @param stepId empty to confirm the only waiting step
+     */
+    public static Operation confirm(StateChange change, OperationId id, Optional<String> stepId, String operator) {
+        Operation operation = require(change, id);
+        StepGraph graph = new StepGraph(operation);
+        List<OperationStep> waiting = graph.running().stream()
+                .filter(step ->
+                        step.awaitingApproval() && stepId.map(step.id()::equals).orElse(true))
+                .toList();
+        if (operation.state().isFinal() || waiting.size() != 1) {
+            throw notAccepted(operation, "confirm " + stepId.orElse("while " + waiting.size() + " steps are waiting"));
+        }
+        OperationStep confirmed =
+                waiting.getFirst().ended(StepState.SUCCEEDED, change.now(), "Confirmed by " + operator + ".");
+        graph.put(confirmed);
+        change.record(OperationJournal.stepChanged(operation, confirmed, Map.of(), operator));
+        // Only the reconciler ends an operation, because it may have to add compensations first.
+        boolean resumes =
+                operation.state() == OperationState.WAITING_FOR_OPERATOR && graph.state() != operation.state();
+        return change.put(operation.with(resumes ? OperationState.RUNNING : operation.state(), graph.steps()));
+    }
+
+    private static ProblemException notAccepted(Operation operation, String request) {
+        return new ProblemException(
+                ProblemCode.OPERATION_NOT_WAITING,
+                "The operation is %s and does not accept the request: %s.".formatted(operation.state(), request));
+    }
+}

@@ -1,0 +1,25 @@
+package dev.holdfast.platform.operation;
+
+import dev.holdfast.platform.store.operation.StepState;
+import java.util.Map;
+
+/**
+ * How an attempt at a step ends.
+ *
+ * @param state {@code SUCCEEDED}, {@code FAILED} or {@code SKIPPED}
+ * @param detail a sentence for the operator, with the actual values
+ * @param evidence JSON values for the journal event
+ */
+public record StepResult(StepState state, String detail, Map<String, Object> evidence) {
+
+    public StepResult {
+        if (!state.isFinal()) {
+            throw new IllegalArgumentException("a step cannot end in the state " + state);
+        }
+        evidence = Map.copyOf(evidence);
+    }
+
+    public StepResult(StepState state, String detail) {
+        this(state, detail, Map.of());
+    }
+}
