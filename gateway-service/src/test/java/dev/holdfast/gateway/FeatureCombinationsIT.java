@@ -10,7 +10,7 @@ import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.BalancingPolicy;
 import dev.holdfast.model.topology.CacheSettings;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSettingsBuilder;
 import dev.holdfast.model.topology.Ejection;
 import dev.holdfast.model.topology.Limits;
 import dev.holdfast.model.topology.MirrorSettings;
@@ -65,7 +65,7 @@ class FeatureCombinationsIT {
         FAILING_NODE,
         FAULT;
 
-        ClusterSettings.Builder applyTo(ClusterSettings.Builder settings) {
+        ClusterSettingsBuilder applyTo(ClusterSettingsBuilder settings) {
             return switch (this) {
                 case CACHE -> settings.cache(Optional.of(CacheSettings.DEFAULT));
                 case MIRROR -> settings.mirror(Optional.of(new MirrorSettings(NEXT, 100)));
@@ -144,7 +144,7 @@ class FeatureCombinationsIT {
     @ParameterizedTest
     @MethodSource("pairs")
     void eachPairOfFeaturesWorksTogether(Set<Feature> features) {
-        ClusterSettings.Builder declared = TestSettings.withLongTimeouts(false).toBuilder();
+        ClusterSettingsBuilder declared = TestSettings.withLongTimeouts(false).toBuilder();
         for (Feature feature : features) {
             declared = feature.applyTo(declared);
         }

@@ -10,10 +10,4 @@ import java.util.Optional;
  *
  * @param reason recorded in the journal
  */
-public record AdminStateRequest(@NotNull AdminState adminState, Optional<@Size(max = 500) String> reason) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public AdminStateRequest {
-        reason = java.util.Objects.requireNonNullElse(reason, Optional.empty());
-    }
-}
+public record AdminStateRequest(@NotNull AdminState adminState, Optional<@Size(max = 500) String> reason) {}

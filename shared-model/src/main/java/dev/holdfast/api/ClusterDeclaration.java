@@ -22,6 +22,7 @@ import dev.holdfast.model.topology.Retries;
 import dev.holdfast.model.topology.Route;
 import dev.holdfast.model.topology.SpareSettings;
 import dev.holdfast.model.topology.SynchronizationHook;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -49,6 +50,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param mirror enables mirroring of requests to another cluster; default: disabled
  * @param tls how gateways verify HTTPS nodes; default {@link NodeTls#DEFAULT}
  */
+@RecordBuilder
+@RecordBuilder.Options(inheritComponentAnnotations = false)
 public record ClusterDeclaration(
         Optional<ClusterId> id,
         Redundancy redundancy,
@@ -69,17 +72,10 @@ public record ClusterDeclaration(
         Optional<@Valid CacheSettings> cache,
         Optional<@Valid MirrorSettings> mirror,
         Optional<@Valid NodeTls> tls,
-        @Size(max = 5000) List<@NotNull @Valid NodeDeclaration> nodes) {
+        @Size(max = 5000) List<@NotNull @Valid NodeDeclaration> nodes)
+        implements ClusterDeclarationBuilder.With {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public ClusterDeclaration {
-        id = requireNonNullElse(id, Optional.empty());
-        postgresql = requireNonNullElse(postgresql, Optional.empty());
-        webhook = requireNonNullElse(webhook, Optional.empty());
-        spares = requireNonNullElse(spares, Optional.empty());
-        cache = requireNonNullElse(cache, Optional.empty());
-        mirror = requireNonNullElse(mirror, Optional.empty());
-        tls = requireNonNullElse(tls, Optional.empty());
         boolean isPostgres = postgresql.isPresent();
         redundancy = requireNonNullElse(redundancy, redundancy(isPostgres, webhook.isPresent(), spares.isPresent()));
         routes = requireNonNullElse(routes, List.of());
@@ -90,9 +86,6 @@ public record ClusterDeclaration(
         ejection = requireNonNullElse(ejection, Ejection.DEFAULT);
         limits = requireNonNullElse(limits, Limits.NONE);
         drainTimeout = requireNonNullElse(drainTimeout, ClusterSettings.DEFAULT_DRAIN_TIMEOUT);
-        synchronization = requireNonNullElse(synchronization, Optional.empty());
-        restart = requireNonNullElse(restart, Optional.empty());
-        publish = requireNonNullElse(publish, Optional.empty());
         nodes = requireNonNullElse(nodes, List.of());
     }
 
@@ -126,27 +119,7 @@ public record ClusterDeclaration(
     }
 
     public ClusterDeclaration with(HealthCheck newCheck, Optional<RestartHook> hook) {
-        return new ClusterDeclaration(
-                id,
-                redundancy,
-                routes,
-                protocol,
-                newCheck,
-                balancing,
-                retries,
-                ejection,
-                limits,
-                drainTimeout,
-                synchronization,
-                hook,
-                postgresql,
-                publish,
-                webhook,
-                spares,
-                cache,
-                mirror,
-                tls,
-                nodes);
+        return with().check(newCheck).restart(hook).build();
     }
 
     /** Returns the failover policy; empty if the cluster has no primary. */
@@ -159,27 +132,7 @@ public record ClusterDeclaration(
 
     public ClusterDeclaration withDrivers(
             Optional<PostgresSettings> newPostgresql, Optional<WebhookSettings> newWebhook) {
-        return new ClusterDeclaration(
-                id,
-                redundancy,
-                routes,
-                protocol,
-                check,
-                balancing,
-                retries,
-                ejection,
-                limits,
-                drainTimeout,
-                synchronization,
-                restart,
-                newPostgresql,
-                publish,
-                newWebhook,
-                spares,
-                cache,
-                mirror,
-                tls,
-                nodes);
+        return with().postgresql(newPostgresql).webhook(newWebhook).build();
     }
 
     /** Returns the declaration that corresponds to these settings and nodes, with secrets masked. */

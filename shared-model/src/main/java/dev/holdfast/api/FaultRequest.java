@@ -25,10 +25,7 @@ public record FaultRequest(
         @Min(1) @Max(100) Integer percent,
         @JsonProperty("for") @Nullable Duration length) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public FaultRequest {
-        delay = requireNonNullElse(delay, Optional.empty());
-        abort = requireNonNullElse(abort, Optional.empty());
         percent = requireNonNullElse(percent, 100);
     }
 }

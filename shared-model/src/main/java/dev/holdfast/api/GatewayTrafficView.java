@@ -19,9 +19,7 @@ import java.util.Optional;
 public record GatewayTrafficView(
         boolean global, Optional<RegionId> region, List<Forwarded> forwarded, List<Distance> distances) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public GatewayTrafficView {
-        region = requireNonNullElse(region, Optional.empty());
         distances = requireNonNullElse(distances, List.of());
     }
 
@@ -31,13 +29,7 @@ public record GatewayTrafficView(
      * @param latency the time to connect; empty if no connection succeeded recently
      * @param lossPercent the percentage of failed connection attempts
      */
-    public record Distance(RegionId region, Optional<Duration> latency, double lossPercent) {
-
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-        public Distance {
-            latency = requireNonNullElse(latency, Optional.empty());
-        }
-    }
+    public record Distance(RegionId region, Optional<Duration> latency, double lossPercent) {}
 
     /**
      * Request counters for one cluster in one region.

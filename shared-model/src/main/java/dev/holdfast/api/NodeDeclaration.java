@@ -46,14 +46,9 @@ public record NodeDeclaration(
         Boolean spare,
         @Min(0) @Max(FailoverTraits.MAX_TIER) Integer tier) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public NodeDeclaration {
-        id = requireNonNullElse(id, Optional.empty());
-        cluster = requireNonNullElse(cluster, Optional.empty());
         weight = requireNonNullElse(weight, Node.DEFAULT_WEIGHT);
         labels = requireNonNullElse(labels, Map.of());
-        adminState = requireNonNullElse(adminState, Optional.empty());
-        agent = requireNonNullElse(agent, Optional.empty());
         priority = requireNonNullElse(priority, FailoverTraits.DEFAULT_PRIORITY);
         nofailover = requireNonNullElse(nofailover, false);
         spare = requireNonNullElse(spare, false);

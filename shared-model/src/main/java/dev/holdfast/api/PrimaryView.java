@@ -1,7 +1,5 @@
 package dev.holdfast.api;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
@@ -72,8 +70,7 @@ public record PrimaryView(
         Revision version) {
 
     public PrimaryView {
-        // Absent in responses that an older version has stored for an idempotency key.
-        warnings = List.copyOf(requireNonNullElse(warnings, List.of()));
+        warnings = List.copyOf(warnings);
     }
 
     /** Returns the view of the primary and the global pause. */

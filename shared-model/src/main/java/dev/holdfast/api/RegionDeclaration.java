@@ -24,10 +24,7 @@ public record RegionDeclaration(
         @NotEmpty @Size(max = 100) List<@NotNull ZoneId> zones,
         @Size(max = 64) Map<@Size(max = 63) String, @NotNull @Size(max = 253) String> labels) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RegionDeclaration {
-        id = requireNonNullElse(id, Optional.empty());
-        displayName = requireNonNullElse(displayName, Optional.empty());
         zones = requireNonNullElse(zones, List.of());
         labels = requireNonNullElse(labels, Map.of());
     }

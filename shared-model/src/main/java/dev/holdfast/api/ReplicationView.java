@@ -1,7 +1,5 @@
 package dev.holdfast.api;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.RegionId;
@@ -21,11 +19,5 @@ public record ReplicationView(ClusterId cluster, NodeId primary, RegionId region
      * @param lagBytes bytes of WAL not yet flushed; empty if the agent of the standby or primary does not report it
      * @param streaming whether the standby is currently streaming WAL
      */
-    public record Standby(NodeId node, RegionId region, Optional<Long> lagBytes, boolean streaming) {
-
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-        public Standby {
-            lagBytes = requireNonNullElse(lagBytes, Optional.empty());
-        }
-    }
+    public record Standby(NodeId node, RegionId region, Optional<Long> lagBytes, boolean streaming) {}
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.api;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.routing.ControlState;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -20,11 +18,4 @@ public record RoutingControlRequest(
         @NotNull ControlState state,
         Optional<@Min(1) @Max(100) Integer> share,
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
-                reason) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public RoutingControlRequest {
-        share = requireNonNullElse(share, Optional.empty());
-        reason = requireNonNullElse(reason, Optional.empty());
-    }
-}
+                reason) {}

@@ -30,17 +30,9 @@ public record RoutingControlsRequest(
      * @param share the percentage of its normal traffic that a region receives; default 100
      */
     public record ControlUpdate(
-            @NotNull RoutingControlId id, @NotNull ControlState state, Optional<@Min(1) @Max(100) Integer> share) {
+            @NotNull RoutingControlId id, @NotNull ControlState state, Optional<@Min(1) @Max(100) Integer> share) {}
 
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-        public ControlUpdate {
-            share = requireNonNullElse(share, Optional.empty());
-        }
-    }
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RoutingControlsRequest {
         controls = requireNonNullElse(controls, List.of());
-        reason = requireNonNullElse(reason, Optional.empty());
     }
 }

@@ -16,6 +16,7 @@ import dev.holdfast.model.topology.CacheSettings;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSettingsBuilder;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Limits;
@@ -82,7 +83,7 @@ record SoakClusters(ClusterStateWriter stateWriter, List<Endpoint> servers) {
         declareLedger(database, listener);
     }
 
-    private static ClusterSettings.Builder routed(String cluster) {
+    private static ClusterSettingsBuilder routed(String cluster) {
         return ClusterSettings.DEFAULT.toBuilder().routes(List.of(new Route(Route.ANY_HOST, "/" + cluster)));
     }
 

@@ -1,7 +1,5 @@
 package dev.holdfast.failover.command;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 
@@ -14,9 +12,4 @@ import java.util.Optional;
 public record ConfirmRequest(Optional<NodeId> node) {
 
     static final ConfirmRequest EMPTY = new ConfirmRequest(Optional.empty());
-
-    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
-    public ConfirmRequest {
-        node = requireNonNullElse(node, Optional.empty());
-    }
 }

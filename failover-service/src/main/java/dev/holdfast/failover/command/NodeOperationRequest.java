@@ -1,7 +1,5 @@
 package dev.holdfast.failover.command;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.api.VisibleText;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
@@ -28,10 +26,4 @@ public record NodeOperationRequest(
     static final int MAX_REASON_LENGTH = 400;
 
     static final NodeOperationRequest EMPTY = new NodeOperationRequest(Optional.empty(), Optional.empty());
-
-    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
-    public NodeOperationRequest {
-        reason = requireNonNullElse(reason, Optional.empty());
-        timeout = requireNonNullElse(timeout, Optional.empty());
-    }
 }

@@ -42,13 +42,8 @@ public record RollingRestartRequest(
     static final RollingRestartRequest EMPTY = new RollingRestartRequest(
             1, Optional.empty(), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
     public RollingRestartRequest {
         maxUnavailable = requireNonNullElse(maxUnavailable, 1);
-        reason = requireNonNullElse(reason, Optional.empty());
         nodes = requireNonNullElse(nodes, List.of());
-        restartTimeout = requireNonNullElse(restartTimeout, Optional.empty());
-        healthyTimeout = requireNonNullElse(healthyTimeout, Optional.empty());
-        primary = requireNonNullElse(primary, Optional.empty());
     }
 }

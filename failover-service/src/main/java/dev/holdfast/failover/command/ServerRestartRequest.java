@@ -31,11 +31,7 @@ public record ServerRestartRequest(
     static final ServerRestartRequest EMPTY =
             new ServerRestartRequest(Optional.empty(), PrimaryRestart.SWITCHOVER, Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields are passed as null.
     public ServerRestartRequest {
-        reason = requireNonNullElse(reason, Optional.empty());
         primary = requireNonNullElse(primary, PrimaryRestart.SWITCHOVER);
-        restartTimeout = requireNonNullElse(restartTimeout, Optional.empty());
-        healthyTimeout = requireNonNullElse(healthyTimeout, Optional.empty());
     }
 }

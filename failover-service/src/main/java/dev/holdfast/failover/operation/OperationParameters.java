@@ -34,11 +34,9 @@ public record OperationParameters(
 
     private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
 
-    @SuppressWarnings("OptionalAssignedToNull")
     public OperationParameters {
         // Fields absent from stored JSON are passed as null.
         nodes = List.copyOf(requireNonNullElse(nodes, List.of()));
-        primary = requireNonNullElse(primary, Optional.empty());
     }
 
     /** Creates the parameters of an operation that involves no PostgreSQL server. */

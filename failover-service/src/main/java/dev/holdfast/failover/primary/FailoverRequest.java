@@ -32,11 +32,7 @@ public record FailoverRequest(
     static final FailoverRequest EMPTY =
             new FailoverRequest(Optional.empty(), false, Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields arrive as null.
     public FailoverRequest {
-        target = requireNonNullElse(target, Optional.empty());
         allowDataLoss = requireNonNullElse(allowDataLoss, false);
-        reason = requireNonNullElse(reason, Optional.empty());
-        epoch = requireNonNullElse(epoch, Optional.empty());
     }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.api.VisibleText;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Pattern;
@@ -22,10 +20,4 @@ public record ReinitializeRequest(
         Optional<@Min(1) Long> epoch) {
 
     static final ReinitializeRequest EMPTY = new ReinitializeRequest(Optional.empty(), Optional.empty());
-
-    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields arrive as null.
-    public ReinitializeRequest {
-        reason = requireNonNullElse(reason, Optional.empty());
-        epoch = requireNonNullElse(epoch, Optional.empty());
-    }
 }

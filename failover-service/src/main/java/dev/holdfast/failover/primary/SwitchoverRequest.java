@@ -1,7 +1,5 @@
 package dev.holdfast.failover.primary;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.topology.NodeId;
 import jakarta.validation.constraints.Min;
@@ -29,12 +27,4 @@ public record SwitchoverRequest(
 
     static final SwitchoverRequest EMPTY =
             new SwitchoverRequest(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-
-    @SuppressWarnings("OptionalAssignedToNull") // Absent JSON fields arrive as null.
-    public SwitchoverRequest {
-        target = requireNonNullElse(target, Optional.empty());
-        at = requireNonNullElse(at, Optional.empty());
-        reason = requireNonNullElse(reason, Optional.empty());
-        epoch = requireNonNullElse(epoch, Optional.empty());
-    }
 }

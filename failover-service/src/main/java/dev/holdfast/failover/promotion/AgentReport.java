@@ -9,6 +9,7 @@ import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.Set;
  * @param sender a primary's view of its standbys; empty for other nodes
  * @param exposure the writes that other nodes may lack, and the lease time remaining at the time of the report
  */
+@RecordBuilder
 public record AgentReport(
         NodeId node,
         FencingToken acceptedToken,
@@ -35,7 +37,8 @@ public record AgentReport(
         Clock clock,
         DataLossExposure exposure,
         MaintenanceState maintenance,
-        Freshness freshness) {
+        Freshness freshness)
+        implements AgentReportBuilder.With {
 
     /**
      * The end of the node's WAL.
@@ -123,19 +126,7 @@ public record AgentReport(
 
     /** Returns this report with a different freshness. */
     public AgentReport with(Freshness other) {
-        return new AgentReport(
-                node,
-                acceptedToken,
-                postgres,
-                role,
-                promotable,
-                wal,
-                upstream,
-                sender,
-                clock,
-                exposure,
-                maintenance,
-                other);
+        return withFreshness(other);
     }
 
     public WalPosition position() {

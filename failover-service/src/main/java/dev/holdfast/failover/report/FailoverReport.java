@@ -6,6 +6,7 @@ import dev.holdfast.failover.consistency.MemberState;
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +37,8 @@ import java.util.stream.Collectors;
  *     write on the new primary; empty until then, and for a spare activation, during which other nodes keep serving
  * @param revisions the revisions of its journal events
  */
+@RecordBuilder
+@RecordBuilder.Options(suffix = "Copy") // FailoverReportBuilder builds reports from journal events.
 public record FailoverReport(
         String id,
         ClusterId cluster,
@@ -56,7 +59,8 @@ public record FailoverReport(
         Optional<Verification> verification,
         List<Phase> phases,
         Optional<Duration> outage,
-        List<Long> revisions) {
+        List<Long> revisions)
+        implements FailoverReportCopy.With {
 
     public FailoverReport {
         dataLoss = List.copyOf(dataLoss);
@@ -101,27 +105,12 @@ public record FailoverReport(
             List<DataLoss> allDataLoss,
             List<RejoinedNode> allRejoined,
             Optional<Verification> newVerification) {
-        return new FailoverReport(
-                id,
-                cluster,
-                newState,
-                kind,
-                operation,
-                startedBy,
-                allowDataLoss,
-                formerPrimary,
-                primary,
-                attempts,
-                suspectedAt,
-                startedAt,
-                endedAt,
-                newSummary,
-                allDataLoss,
-                allRejoined,
-                newVerification,
-                phases,
-                outage,
-                revisions);
+        return with().state(newState)
+                .dataLossSummary(newSummary)
+                .dataLoss(allDataLoss)
+                .rejoined(allRejoined)
+                .verification(newVerification)
+                .build();
     }
 
     /** Returns the epoch in which the failover started. */

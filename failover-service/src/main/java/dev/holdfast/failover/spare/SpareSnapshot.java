@@ -17,6 +17,7 @@ import dev.holdfast.model.topology.Node;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.SpareSettings;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  * @param paused whether automatic activation is paused, for this cluster or globally
  * @param service the state of the service that webhooks control
  */
+@RecordBuilder
 record SpareSnapshot(
         Instant now,
         int required,
@@ -40,7 +42,8 @@ record SpareSnapshot(
         List<Member> members,
         ClusterSpares stored,
         boolean paused,
-        ManagedService service) {
+        ManagedService service)
+        implements SpareSnapshotBuilder.With {
 
     /** A deleted node is redeclared within days, if at all, because replacing a machine can take that long. */
     private static final Duration MAX_ABSENCE = Duration.ofDays(7);
@@ -150,14 +153,7 @@ record SpareSnapshot(
     }
 
     SpareSnapshot withResponses(Map<PendingRequest, Response> responses) {
-        return new SpareSnapshot(
-                now,
-                required,
-                stabilization,
-                members,
-                stored,
-                paused,
-                new ManagedService(service.webhook(), service.drainTimeout(), responses));
+        return withService(new ManagedService(service.webhook(), service.drainTimeout(), responses));
     }
 
     Optional<Member> member(NodeId id) {

@@ -13,7 +13,7 @@ import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.model.topology.ClusterSettingsBuilder;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
@@ -61,9 +61,9 @@ final class SpareFixtures {
     }
 
     /** Declares the N+1 cluster shop, in which shop-a and shop-b serve and shop-s is the spare. */
-    static void declareShop(ClusterStateStore store, UnaryOperator<ClusterSettings.Builder> customizer) {
+    static void declareShop(ClusterStateStore store, UnaryOperator<ClusterSettingsBuilder> customizer) {
         ClusterId shop = new ClusterId("shop");
-        ClusterSettings.Builder settings = StoreFixtures.cluster(shop.value()).settings().toBuilder()
+        ClusterSettingsBuilder settings = StoreFixtures.cluster(shop.value()).settings().toBuilder()
                 .redundancy(Redundancy.N_PLUS_ONE)
                 .routes(List.of())
                 .spares(Optional.of(new SpareSettings(Optional.empty(), Duration.ofSeconds(30))));

@@ -1,13 +1,12 @@
 package dev.holdfast.agent.command;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -20,6 +19,7 @@ import java.util.function.Function;
  * @param leasedIn the epoch since which the server needs a lease to run as the primary; empty if it needs none
  * @param last the last accepted command and its progress; empty before the first
  */
+@RecordBuilder
 public record AgentRecord(
         ClusterId cluster,
         NodeId node,
@@ -27,18 +27,11 @@ public record AgentRecord(
         Optional<RoleAssignment> assignment,
         Optional<Fenced> fenced,
         Optional<Long> leasedIn,
-        Optional<LastCommand> last) {
+        Optional<LastCommand> last)
+        implements AgentRecordBuilder.With {
 
     /** Lower than every issued token. */
     static final FencingToken INITIAL_TOKEN = new FencingToken(0, 0);
-
-    @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field is passed as null.
-    public AgentRecord {
-        assignment = requireNonNullElse(assignment, Optional.empty());
-        fenced = requireNonNullElse(fenced, Optional.empty());
-        leasedIn = requireNonNullElse(leasedIn, Optional.empty());
-        last = requireNonNullElse(last, Optional.empty());
-    }
 
     /** The reason why a server must remain stopped. */
     public record Fenced(long epoch, String reason) {}
@@ -76,28 +69,15 @@ public record AgentRecord(
 
     /** Returns a copy with the fencing token of a command that is not executed. */
     AgentRecord withDeclined(AgentCommand command, Optional<CommandResponse> response) {
-        return new AgentRecord(
-                cluster,
-                node,
-                command.fencingToken(),
-                assignment,
-                fenced,
-                leasedIn,
-                response.map(declined -> new LastCommand(command, declined)).or(() -> last));
+        return with().accepted(command.fencingToken())
+                .last(response.map(declined -> new LastCommand(command, declined))
+                        .or(() -> last))
+                .build();
     }
 
     /** Returns a copy with the response to the last command. A response to an earlier command is ignored. */
     AgentRecord withResponse(AgentCommand command, CommandResponse response) {
-        return isLast(command)
-                ? new AgentRecord(
-                        cluster,
-                        node,
-                        accepted,
-                        assignment,
-                        fenced,
-                        leasedIn,
-                        Optional.of(new LastCommand(command, response)))
-                : this;
+        return isLast(command) ? withLast(Optional.of(new LastCommand(command, response))) : this;
     }
 
     boolean isLast(AgentCommand command) {
@@ -105,17 +85,16 @@ public record AgentRecord(
     }
 
     AgentRecord withAssignment(RoleAssignment newAssignment) {
-        return new AgentRecord(cluster, node, accepted, Optional.of(newAssignment), fenced, leasedIn, last);
+        return withAssignment(Optional.of(newAssignment));
     }
 
     AgentRecord withFence(String reason) {
-        return new AgentRecord(
-                cluster, node, accepted, assignment, Optional.of(new Fenced(accepted.epoch(), reason)), leasedIn, last);
+        return withFenced(Optional.of(new Fenced(accepted.epoch(), reason)));
     }
 
     /** Returns a copy that requires a lease since the epoch, or requires none if the epoch is empty. */
     AgentRecord leasedIn(Optional<Long> epoch) {
-        return new AgentRecord(cluster, node, accepted, assignment, fenced, epoch, last);
+        return withLeasedIn(epoch);
     }
 
     /** Returns whether the server needs a valid lease to run as the primary. */

@@ -1,7 +1,5 @@
 package dev.holdfast.agent.command;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.Endpoint;
@@ -28,15 +26,6 @@ public record RoleAssignment(
 
     /** The server that a standby streams from. */
     public record Upstream(NodeId node, Endpoint address) {}
-
-    @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field is passed as null.
-    public RoleAssignment {
-        upstream = requireNonNullElse(upstream, Optional.empty());
-        detachedIn = requireNonNullElse(detachedIn, Optional.empty());
-        preparedIn = requireNonNullElse(preparedIn, Optional.empty());
-        primarySince = requireNonNullElse(primarySince, Optional.empty());
-        synchronous = requireNonNullElse(synchronous, Optional.empty());
-    }
 
     static RoleAssignment primary(Optional<SyncQuorum> syncQuorum, long epoch) {
         return new RoleAssignment(

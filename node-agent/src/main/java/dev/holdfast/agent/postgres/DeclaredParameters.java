@@ -51,14 +51,11 @@ final class DeclaredParameters {
         static final StoredParameters EMPTY =
                 new StoredParameters(Map.of(), Map.of(), Optional.empty(), Map.of(), Optional.empty());
 
-        @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field is passed as null.
         StoredParameters {
             desired = Map.copyOf(desired);
             lastKnownGood = Map.copyOf(lastKnownGood);
-            rejected = requireNonNullElse(rejected, Optional.empty());
             standbyMinimums = Map.copyOf(requireNonNullElse(standbyMinimums, Map.of()));
-            previous = requireNonNullElse(previous, Optional.<Map<String, String>>empty())
-                    .map(Map::copyOf);
+            previous = previous.map(Map::copyOf);
         }
 
         /** Returns whether there is nothing to revert. */

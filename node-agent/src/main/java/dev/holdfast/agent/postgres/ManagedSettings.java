@@ -4,6 +4,7 @@ import dev.holdfast.model.replication.SlotName;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +22,14 @@ import java.util.stream.Collectors;
  * @param standbyNames the value of {@code synchronous_standby_names}; empty keeps the user's value
  * @param restoreCommand the {@code restore_command}, set only while WAL is restored from the archive
  */
+@RecordBuilder
 record ManagedSettings(
         String listenAddresses,
         Map<String, String> parameters,
         Optional<UpstreamConnection> upstreamConnection,
         Optional<String> standbyNames,
-        Optional<String> restoreCommand) {
+        Optional<String> restoreCommand)
+        implements ManagedSettingsBuilder.With {
 
     /** Creates settings without a {@code restore_command}. */
     ManagedSettings(
@@ -110,10 +113,6 @@ record ManagedSettings(
         }
     }
 
-    ManagedSettings withParameters(Map<String, String> newParameters) {
-        return new ManagedSettings(listenAddresses, newParameters, upstreamConnection, standbyNames, restoreCommand);
-    }
-
     /** Returns the settings of a standby whose commits wait for this quorum from the moment of promotion. */
     ManagedSettings withQuorum(SyncQuorum standbys) {
         return withStandbyNames(standbys.guaranteesNothing() ? UNSATISFIABLE_QUORUM : formatAny(standbys));
@@ -121,11 +120,11 @@ record ManagedSettings(
 
     /** Returns a copy with this value of {@code synchronous_standby_names}. */
     ManagedSettings withStandbyNames(String names) {
-        return new ManagedSettings(listenAddresses, parameters, upstreamConnection, Optional.of(names), restoreCommand);
+        return withStandbyNames(Optional.of(names));
     }
 
     ManagedSettings withRestoreCommand(String command) {
-        return new ManagedSettings(listenAddresses, parameters, upstreamConnection, standbyNames, Optional.of(command));
+        return withRestoreCommand(Optional.of(command));
     }
 
     /** Returns the desired value of {@code primary_conninfo}, which refers to a password file. */

@@ -4,6 +4,7 @@ import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param endKnown whether {@code flushed} is the end of its WAL; a restarted standby must first replay what it had
  *     received
  */
+@RecordBuilder
 public record ServerObservation(
         boolean inRecovery,
         long timeline,
@@ -41,7 +43,8 @@ public record ServerObservation(
         List<Standby> standbys,
         List<String> slots,
         List<String> logicalSlots,
-        Duration applyDelay) {
+        Duration applyDelay)
+        implements ServerObservationBuilder.With {
 
     public ServerObservation {
         standbys = List.copyOf(standbys);
@@ -72,24 +75,7 @@ public record ServerObservation(
             String lastReply) {}
 
     ServerObservation withWalEnd(long newTimeline, boolean newEndKnown) {
-        return new ServerObservation(
-                inRecovery,
-                newTimeline,
-                written,
-                flushed,
-                replayed,
-                receiver,
-                primaryConninfo,
-                synchronousStandbyNames,
-                systemIdentifier,
-                serverVersion,
-                startedAt,
-                segmentSize,
-                newEndKnown,
-                standbys,
-                slots,
-                logicalSlots,
-                applyDelay);
+        return with().timeline(newTimeline).endKnown(newEndKnown).build();
     }
 
     /** Returns whether the required number of the quorum's standbys have flushed WAL up to the position. */

@@ -31,10 +31,7 @@ public record HostDeclaration(
         @Min(1) @Max(65_535) Integer firstPort,
         @Min(0) @Max(1000) Integer capacity) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public HostDeclaration {
-        id = requireNonNullElse(id, Optional.empty());
-        address = requireNonNullElse(address, Optional.empty());
         firstPort = requireNonNullElse(firstPort, 20_000);
         capacity = requireNonNullElse(capacity, 10);
     }

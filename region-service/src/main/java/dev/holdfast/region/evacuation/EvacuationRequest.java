@@ -1,7 +1,5 @@
 package dev.holdfast.region.evacuation;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.region.model.evacuation.EvacuationPlan;
 import jakarta.validation.Valid;
@@ -18,11 +16,4 @@ import java.util.Optional;
 public record EvacuationRequest(
         Optional<@Valid EvacuationPlan> plan,
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
-                reason) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public EvacuationRequest {
-        plan = requireNonNullElse(plan, Optional.empty());
-        reason = requireNonNullElse(reason, Optional.empty());
-    }
-}
+                reason) {}

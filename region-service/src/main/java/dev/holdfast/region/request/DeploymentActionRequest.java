@@ -1,7 +1,5 @@
 package dev.holdfast.region.request;
 
-import static java.util.Objects.requireNonNullElse;
-
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
@@ -10,10 +8,4 @@ import java.util.Optional;
  *
  * @param reason recorded in the journal
  */
-public record DeploymentActionRequest(Optional<@Size(min = 1, max = 1000) String> reason) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public DeploymentActionRequest {
-        reason = requireNonNullElse(reason, Optional.empty());
-    }
-}
+public record DeploymentActionRequest(Optional<@Size(min = 1, max = 1000) String> reason) {}

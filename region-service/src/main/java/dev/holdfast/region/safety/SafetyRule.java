@@ -1,7 +1,5 @@
 package dev.holdfast.region.safety;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
@@ -30,11 +28,8 @@ public record SafetyRule(
     /** The built-in rule, which cannot be overridden: at least one region must remain on. */
     public static final SafetyRuleId ONE_REGION = new SafetyRuleId("one-region");
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public SafetyRule {
         controls = List.copyOf(controls);
-        atLeast = requireNonNullElse(atLeast, Optional.empty());
-        masterSwitch = requireNonNullElse(masterSwitch, Optional.empty());
     }
 
     /** Returns the {@link #ONE_REGION} rule for all existing regions. */

@@ -1,7 +1,5 @@
 package dev.holdfast.region.topology;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.api.VisibleText;
 import dev.holdfast.model.routing.ControlState;
 import jakarta.validation.constraints.NotNull;
@@ -17,10 +15,4 @@ import java.util.Optional;
 public record MasterSwitchRequest(
         @NotNull ControlState state,
         Optional<@Size(max = 500) @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
-                reason) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public MasterSwitchRequest {
-        reason = requireNonNullElse(reason, Optional.empty());
-    }
-}
+                reason) {}

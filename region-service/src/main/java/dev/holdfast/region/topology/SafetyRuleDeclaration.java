@@ -33,12 +33,8 @@ public record SafetyRuleDeclaration(
         Optional<ControlState> masterSwitch,
         @DurationMin(millis = 0) @DurationMax(days = 7) Duration waitPeriod) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public SafetyRuleDeclaration {
-        id = requireNonNullElse(id, Optional.empty());
         controls = requireNonNullElse(controls, List.of());
-        atLeast = requireNonNullElse(atLeast, Optional.empty());
-        masterSwitch = requireNonNullElse(masterSwitch, Optional.empty());
         waitPeriod = requireNonNullElse(waitPeriod, Duration.ZERO);
     }
 

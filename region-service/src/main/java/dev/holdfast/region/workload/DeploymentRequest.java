@@ -1,7 +1,5 @@
 package dev.holdfast.region.workload;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.region.model.deployment.DeploymentId;
 import dev.holdfast.region.model.deployment.Release;
@@ -21,12 +19,4 @@ public record DeploymentRequest(
         @NotNull ClusterId application,
         Optional<@Valid Release> release,
         Optional<DeploymentId> redeploy,
-        Optional<@Valid RolloutPlan> rollout) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public DeploymentRequest {
-        release = requireNonNullElse(release, Optional.empty());
-        redeploy = requireNonNullElse(redeploy, Optional.empty());
-        rollout = requireNonNullElse(rollout, Optional.empty());
-    }
-}
+        Optional<@Valid RolloutPlan> rollout) {}

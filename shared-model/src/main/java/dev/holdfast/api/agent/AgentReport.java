@@ -74,25 +74,10 @@ public record AgentReport(
         List<String> slots,
         DataLossExposure exposure) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public AgentReport {
-        lastCommand = requireNonNullElse(lastCommand, Optional.empty());
-        stateDetail = requireNonNullElse(stateDetail, Optional.empty());
-        role = requireNonNullElse(role, Optional.empty());
         promotable = requireNonNullElse(promotable, Promotable.NO);
-        position = requireNonNullElse(position, Optional.empty());
-        forkedAt = requireNonNullElse(forkedAt, Optional.empty());
-        upstream = requireNonNullElse(upstream, Optional.empty());
-        sender = requireNonNullElse(sender, Optional.empty());
-        clonedBy = requireNonNullElse(clonedBy, Optional.empty());
-        replayed = requireNonNullElse(replayed, Optional.empty());
         standbys = List.copyOf(requireNonNullElse(standbys, List.of()));
-        systemIdentifier = requireNonNullElse(systemIdentifier, Optional.empty());
-        serverVersion = requireNonNullElse(serverVersion, Optional.empty());
-        lastPause = requireNonNullElse(lastPause, Optional.empty());
         retainedDirectories = List.copyOf(requireNonNullElse(retainedDirectories, List.of()));
-        lastRestartId = requireNonNullElse(lastRestartId, Optional.empty());
-        parameters = requireNonNullElse(parameters, Optional.empty());
         slots = List.copyOf(requireNonNullElse(slots, List.of()));
         exposure = requireNonNullElse(exposure, DataLossExposure.NONE);
     }

@@ -1,7 +1,5 @@
 package dev.holdfast.api.agent;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.replication.ConsistencyCheck;
 import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.topology.ClusterId;
@@ -27,10 +25,4 @@ public record CheckRequest(
         @NotNull @DurationMin(millis = 100) @DurationMax(minutes = 1)
         Duration timeout,
 
-        Optional<Lsn> after) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public CheckRequest {
-        after = requireNonNullElse(after, Optional.empty());
-    }
-}
+        Optional<Lsn> after) {}

@@ -1,7 +1,5 @@
 package dev.holdfast.api.agent;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.replication.Lsn;
 import java.util.Optional;
 
@@ -13,13 +11,6 @@ import java.util.Optional;
  * @param failure why there is no result; empty on success
  */
 public record CheckResponse(Optional<String> result, Optional<Lsn> position, Optional<String> failure) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public CheckResponse {
-        result = requireNonNullElse(result, Optional.empty());
-        position = requireNonNullElse(position, Optional.empty());
-        failure = requireNonNullElse(failure, Optional.empty());
-    }
 
     public static CheckResponse of(String result, Optional<Lsn> position) {
         return new CheckResponse(Optional.of(result), position, Optional.empty());

@@ -88,11 +88,6 @@ public sealed interface CommandAction {
      */
     record Resume(Optional<WalPosition> minimumPosition) implements CommandAction {
 
-        @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field reaches the constructor as null.
-        public Resume {
-            minimumPosition = requireNonNullElse(minimumPosition, Optional.empty());
-        }
-
         public Resume() {
             this(Optional.empty());
         }
@@ -109,11 +104,6 @@ public sealed interface CommandAction {
      */
     record Reinitialize(@NotNull NodeId upstream, @NotNull Endpoint address, Optional<FencingToken> since)
             implements CommandAction {
-
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-        public Reinitialize {
-            since = requireNonNullElse(since, Optional.empty());
-        }
 
         public Reinitialize(NodeId upstream, Endpoint address) {
             this(upstream, address, Optional.empty());

@@ -1,7 +1,5 @@
 package dev.holdfast.api.agent;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.replication.FencingToken;
 import java.util.Optional;
 
@@ -18,12 +16,6 @@ public record CommandResponse(
         String detail,
         Optional<String> retainedDirectory,
         Optional<AgentReport> report) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public CommandResponse {
-        retainedDirectory = requireNonNullElse(retainedDirectory, Optional.empty());
-        report = requireNonNullElse(report, Optional.empty());
-    }
 
     /** Creates a response without a report. */
     public static CommandResponse of(AgentCommand command, CommandOutcome outcome, String detail) {

@@ -14,11 +14,9 @@ import java.util.Optional;
  */
 public record ReloadResponse(List<String> pendingRestart, List<String> errors, Optional<String> failure) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public ReloadResponse {
         pendingRestart = List.copyOf(requireNonNullElse(pendingRestart, List.of()));
         errors = List.copyOf(requireNonNullElse(errors, List.of()));
-        failure = requireNonNullElse(failure, Optional.empty());
     }
 
     public static ReloadResponse failed(String reason) {

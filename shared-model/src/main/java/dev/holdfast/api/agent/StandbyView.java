@@ -1,7 +1,5 @@
 package dev.holdfast.api.agent;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.replication.Lsn;
 import java.util.Optional;
 
@@ -21,13 +19,4 @@ public record StandbyView(
         Optional<Lsn> written,
         Optional<Lsn> flushed,
         Optional<Lsn> replayed,
-        long millisSinceLastReply) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public StandbyView {
-        sent = requireNonNullElse(sent, Optional.empty());
-        written = requireNonNullElse(written, Optional.empty());
-        flushed = requireNonNullElse(flushed, Optional.empty());
-        replayed = requireNonNullElse(replayed, Optional.empty());
-    }
-}
+        long millisSinceLastReply) {}

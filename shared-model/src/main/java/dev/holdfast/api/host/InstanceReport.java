@@ -1,8 +1,7 @@
 package dev.holdfast.api.host;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,8 +14,10 @@ import java.util.Optional;
  * @param cpu the CPU time used since the processes started; empty while none is running
  * @param detail a human-readable reason why the instance is not running, if any
  */
+@RecordBuilder
 public record InstanceReport(
-        NodeId id, State state, Instant since, int restarts, Optional<Duration> cpu, Optional<String> detail) {
+        NodeId id, State state, Instant since, int restarts, Optional<Duration> cpu, Optional<String> detail)
+        implements InstanceReportBuilder.With {
 
     /** The lifecycle state of an instance. */
     public enum State {
@@ -31,18 +32,8 @@ public record InstanceReport(
         TERMINATED
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public InstanceReport {
-        cpu = requireNonNullElse(cpu, Optional.empty());
-        detail = requireNonNullElse(detail, Optional.empty());
-    }
-
     /** Creates a report without CPU usage. */
     public InstanceReport(NodeId id, State state, Instant since, int restarts, Optional<String> detail) {
         this(id, state, since, restarts, Optional.empty(), detail);
-    }
-
-    public InstanceReport withCpu(Optional<Duration> used) {
-        return new InstanceReport(id, state, since, restarts, used, detail);
     }
 }

@@ -48,11 +48,8 @@ public record InstanceSpec(
     /** Arguments and environment variables may contain any character except NUL. */
     static final String NO_NUL_CHARACTER = "[^\\x00]*";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public InstanceSpec {
         command = requireNonNullElse(command, List.of());
         environment = requireNonNullElse(environment, Map.of());
-        cpu = requireNonNullElse(cpu, Optional.empty());
-        memory = requireNonNullElse(memory, Optional.empty());
     }
 }

@@ -22,7 +22,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /**
  * The shared JSON and YAML configuration. Parsing is strict: unknown fields, duplicate keys, wrong types and trailing
  * text are errors. Durations use a short form ({@code 500ms}, {@code 2s}); ISO-8601 is also accepted. Only documents in
- * the store may contain unknown fields.
+ * the store may contain unknown fields. An absent or null {@code Optional} field is read as empty.
  */
 public final class HoldfastJson {
 
@@ -42,6 +42,7 @@ public final class HoldfastJson {
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .disable(DeserializationFeature.USE_NULL_FOR_MISSING_REFERENCE_VALUES)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)

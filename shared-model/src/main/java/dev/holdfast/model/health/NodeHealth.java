@@ -1,9 +1,8 @@
 package dev.holdfast.model.health;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,6 +17,7 @@ import java.util.Optional;
  * @param degraded whether a quorum considers the node degraded although it was last decided HEALTHY; it then receives
  *     10% of its share
  */
+@RecordBuilder
 public record NodeHealth(
         NodeId node,
         HealthStatus status,
@@ -26,10 +26,10 @@ public record NodeHealth(
         Instant since,
         String reason,
         Revision version,
-        Boolean degraded) {
+        boolean degraded)
+        implements NodeHealthBuilder.With {
 
     public NodeHealth {
-        degraded = requireNonNullElse(degraded, false); // Absent in JSON written by an older version.
         if (decided.filter(HealthStatus.UNKNOWN::equals).isPresent()) {
             throw new IllegalArgumentException("a quorum decision must be HEALTHY or UNHEALTHY (got UNKNOWN)");
         }
@@ -58,9 +58,5 @@ public record NodeHealth(
     /** Returns the status name, or DEGRADED if the node is healthy and degraded. */
     public String displayStatus() {
         return status == HealthStatus.HEALTHY && degraded ? "DEGRADED" : status.name();
-    }
-
-    public NodeHealth withVersion(Revision newVersion) {
-        return new NodeHealth(node, status, decided, incarnation, since, reason, newVersion, degraded);
     }
 }

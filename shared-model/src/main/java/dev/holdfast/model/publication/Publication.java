@@ -22,12 +22,6 @@ import org.hibernate.validator.constraints.time.DurationMin;
  */
 public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> kubernetes) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public Publication {
-        dns = requireNonNullElse(dns, Optional.empty());
-        kubernetes = requireNonNullElse(kubernetes, Optional.empty());
-    }
-
     /**
      * The DNS names whose A and AAAA records are managed. At least one name must be set.
      *
@@ -46,11 +40,7 @@ public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> 
             @DurationMin(seconds = 1) @DurationMax(hours = 1)
             Duration ttl) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Dns {
-            primary = requireNonNullElse(primary, Optional.empty());
-            standbys = requireNonNullElse(standbys, Optional.empty());
-            nodes = requireNonNullElse(nodes, Optional.empty());
             ttl = requireNonNullElse(ttl, Duration.ofSeconds(5));
         }
 
@@ -85,10 +75,7 @@ public record Publication(Optional<@Valid Dns> dns, Optional<@Valid Kubernetes> 
         /** The pattern of a Service name. Shorter than Kubernetes allows, because EndpointSlice names add a suffix. */
         public static final String SERVICE_NAME = "[a-z]([a-z0-9-]{0,53}[a-z0-9])?";
 
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Kubernetes {
-            primary = requireNonNullElse(primary, Optional.empty());
-            standbys = requireNonNullElse(standbys, Optional.empty());
             port = requireNonNullElse(port, 5432);
         }
 

@@ -1,7 +1,5 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,11 +22,6 @@ public record ActiveFailover(
         Optional<String> allowDataLoss,
         Optional<NodeId> lastFailedCandidate,
         Optional<CatchingUp> catchingUp) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public ActiveFailover {
-        catchingUp = requireNonNullElse(catchingUp, Optional.empty());
-    }
 
     /** Creates a failover in which no candidate needs to catch up. */
     public ActiveFailover(

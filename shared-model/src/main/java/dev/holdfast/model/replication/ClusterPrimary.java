@@ -1,11 +1,10 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodeRole;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,18 +16,15 @@ import java.util.Optional;
  * @param hooks the hooks that are due
  * @param version the revision of the last change
  */
+@RecordBuilder
 public record ClusterPrimary(
         ClusterId cluster,
         PrimaryRecord record,
         Optional<Pause> paused,
         Optional<ScheduledSwitchover> scheduled,
         HookRuns hooks,
-        Revision version) {
-
-    public ClusterPrimary {
-        // Absent in JSON written by an older version.
-        hooks = requireNonNullElse(hooks, HookRuns.NONE);
-    }
+        Revision version)
+        implements ClusterPrimaryBuilder.With {
 
     /** Who paused automatic failover, and why. */
     public record Pause(String by, String reason, Instant since) {}
@@ -43,22 +39,6 @@ public record ClusterPrimary(
     }
 
     public ClusterPrimary with(PrimaryRecord next) {
-        return new ClusterPrimary(cluster, next, paused, scheduled, hooks, version);
-    }
-
-    public ClusterPrimary withPaused(Optional<Pause> next) {
-        return new ClusterPrimary(cluster, record, next, scheduled, hooks, version);
-    }
-
-    public ClusterPrimary withScheduled(Optional<ScheduledSwitchover> next) {
-        return new ClusterPrimary(cluster, record, paused, next, hooks, version);
-    }
-
-    public ClusterPrimary withVersion(Revision newVersion) {
-        return new ClusterPrimary(cluster, record, paused, scheduled, hooks, newVersion);
-    }
-
-    public ClusterPrimary withHooks(HookRuns next) {
-        return new ClusterPrimary(cluster, record, paused, scheduled, next, version);
+        return withRecord(next);
     }
 }

@@ -1,10 +1,9 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import java.util.Optional;
  * @param pendingWork the pending work, if webhooks activate the spares
  * @param version the revision of the last change
  */
+@RecordBuilder
 public record ClusterSpares(
         ClusterId cluster,
         long epoch,
@@ -26,13 +26,11 @@ public record ClusterSpares(
         int shortfall,
         Optional<ClusterPrimary.Pause> paused,
         PendingSpareWork pendingWork,
-        Revision version) {
+        Revision version)
+        implements ClusterSparesBuilder.With {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
     public ClusterSpares {
         active = List.copyOf(active);
-        paused = requireNonNullElse(paused, Optional.empty());
-        pendingWork = requireNonNullElse(pendingWork, PendingSpareWork.NONE);
     }
 
     /**
@@ -40,13 +38,7 @@ public record ClusterSpares(
      *
      * @param replacedNode the regular node that the spare replaces; empty if it replaces no specific node
      */
-    public record Activation(NodeId spare, Instant since, Optional<NodeId> replacedNode) {
-
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
-        public Activation {
-            replacedNode = requireNonNullElse(replacedNode, Optional.empty());
-        }
-    }
+    public record Activation(NodeId spare, Instant since, Optional<NodeId> replacedNode) {}
 
     /** Returns the state of a cluster that has never needed a spare. */
     public static ClusterSpares none(ClusterId cluster) {
@@ -55,21 +47,5 @@ public record ClusterSpares(
 
     public boolean isActive(NodeId node) {
         return active.stream().anyMatch(activation -> activation.spare().equals(node));
-    }
-
-    public ClusterSpares withEpoch(long newEpoch) {
-        return new ClusterSpares(cluster, newEpoch, active, shortfall, paused, pendingWork, version);
-    }
-
-    public ClusterSpares withVersion(Revision newVersion) {
-        return new ClusterSpares(cluster, epoch, active, shortfall, paused, pendingWork, newVersion);
-    }
-
-    public ClusterSpares withPaused(Optional<ClusterPrimary.Pause> pause) {
-        return new ClusterSpares(cluster, epoch, active, shortfall, pause, pendingWork, version);
-    }
-
-    public ClusterSpares withPendingWork(PendingSpareWork newPendingWork) {
-        return new ClusterSpares(cluster, epoch, active, shortfall, paused, newPendingWork, version);
     }
 }

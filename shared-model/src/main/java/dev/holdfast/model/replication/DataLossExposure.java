@@ -25,10 +25,7 @@ public record DataLossExposure(
 
     public static final DataLossExposure NONE = new DataLossExposure(Optional.empty(), Optional.empty(), List.of());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public DataLossExposure {
-        leaseRemaining = requireNonNullElse(leaseRemaining, Optional.empty());
-        lastKnownLsn = requireNonNullElse(lastKnownLsn, Optional.empty());
         divergedWal = List.copyOf(requireNonNullElse(divergedWal, List.of()));
         drift = List.copyOf(requireNonNullElse(drift, List.of()));
         conditions = requireNonNullElse(conditions, NodeConditions.NONE);

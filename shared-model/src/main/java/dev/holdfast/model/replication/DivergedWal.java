@@ -1,7 +1,5 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.util.Optional;
 
 /**
@@ -15,13 +13,6 @@ import java.util.Optional;
  */
 public record DivergedWal(
         long epoch, Optional<Extent> extent, Optional<String> retainedDirectory, Optional<String> rejoinMethod) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public DivergedWal {
-        extent = requireNonNullElse(extent, Optional.empty());
-        retainedDirectory = requireNonNullElse(retainedDirectory, Optional.empty());
-        rejoinMethod = requireNonNullElse(rejoinMethod, Optional.empty());
-    }
 
     /** Creates an instance without a rejoin method. */
     public DivergedWal(long epoch, Optional<Extent> extent, Optional<String> kept) {

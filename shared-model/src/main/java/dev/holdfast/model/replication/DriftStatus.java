@@ -1,7 +1,5 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -20,10 +18,8 @@ public record DriftStatus(
 
     public static final DriftStatus NONE = new DriftStatus(Map.of(), List.of(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field reaches the constructor as null.
     public DriftStatus {
         journaled = Map.copyOf(journaled);
         durabilityRisks = List.copyOf(durabilityRisks);
-        risksEndAt = requireNonNullElse(risksEndAt, Optional.empty());
     }
 }

@@ -64,11 +64,9 @@ public record FailoverHook(
         ABORT
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public FailoverHook {
         timeout = requireNonNullElse(timeout, when == When.AFTER ? Duration.ofSeconds(10) : Duration.ofSeconds(2));
         onFailure = requireNonNullElse(onFailure, OnFailure.CONTINUE);
-        authorization = requireNonNullElse(authorization, Optional.empty());
     }
 
     /** Returns a copy with secrets masked. */

@@ -2,6 +2,7 @@ package dev.holdfast.model.replication;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -26,6 +27,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param verification the consistency checks that run after a failover; default: none
  * @param onStandbyLoss the behavior of a quorum primary that has no standby; default {@code WAIT}
  */
+@RecordBuilder
+@RecordBuilder.Options(inheritComponentAnnotations = false)
 public record FailoverPolicy(
         Durability durability,
         @Min(1) @Max(50) Integer synchronousStandbys,
@@ -35,7 +38,8 @@ public record FailoverPolicy(
         @Valid Flapping flapping,
         @Size(max = 10) List<@NotNull @Valid FailoverHook> hooks,
         @Valid Verification verification,
-        OnStandbyLoss onStandbyLoss) {
+        OnStandbyLoss onStandbyLoss)
+        implements FailoverPolicyBuilder.With {
 
     public static final FailoverPolicy DEFAULT =
             new FailoverPolicy(Durability.QUORUM, 1, OnCrash.FAIL_OVER, 1L << 20, Timing.DEFAULT, Flapping.DEFAULT);
@@ -219,16 +223,7 @@ public record FailoverPolicy(
     }
 
     public FailoverPolicy with(List<FailoverHook> newHooks) {
-        return new FailoverPolicy(
-                durability,
-                synchronousStandbys,
-                onCrash,
-                maximumLagOnFailover,
-                timing,
-                flapping,
-                newHooks,
-                verification,
-                onStandbyLoss);
+        return withHooks(newHooks);
     }
 
     /** Returns the hook with this name, if it is declared. */

@@ -22,12 +22,10 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
 
     public static final MaintenanceTasks NONE = new MaintenanceTasks(Map.of(), Map.of(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull")
     public MaintenanceTasks {
         // Jackson passes null for an absent field.
-        clones = Map.copyOf(requireNonNullElse(clones, Map.of()));
-        restarts = Map.copyOf(requireNonNullElse(restarts, Map.of()));
-        rollout = requireNonNullElse(rollout, Optional.empty());
+        clones = Map.copyOf(clones);
+        restarts = Map.copyOf(restarts);
     }
 
     /**

@@ -27,13 +27,8 @@ public record NodeConditions(
     public static final NodeConditions NONE = new NodeConditions(
             Optional.empty(), Duration.ZERO, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // An absent JSON field reaches the constructor as null.
     public NodeConditions {
-        writesStalledFor = requireNonNullElse(writesStalledFor, Optional.empty());
         applyDelay = requireNonNullElse(applyDelay, Duration.ZERO);
         logicalSlots = List.copyOf(requireNonNullElse(logicalSlots, List.of()));
-        commandFailure = requireNonNullElse(commandFailure, Optional.empty());
-        blockedReason = requireNonNullElse(blockedReason, Optional.empty());
-        confirmed = requireNonNullElse(confirmed, Optional.empty());
     }
 }

@@ -20,9 +20,7 @@ public record NodeParameters(
         List<String> pendingRestart,
         Map<String, Long> hotStandbyLimits) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public NodeParameters {
-        rejected = requireNonNullElse(rejected, Optional.empty());
         pendingRestart = List.copyOf(requireNonNullElse(pendingRestart, List.of()));
         hotStandbyLimits = Map.copyOf(requireNonNullElse(hotStandbyLimits, Map.of()));
     }

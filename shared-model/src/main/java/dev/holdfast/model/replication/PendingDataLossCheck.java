@@ -1,7 +1,5 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.NodeId;
 
 /**
@@ -10,12 +8,7 @@ import dev.holdfast.model.topology.NodeId;
  * @param epoch the epoch in which the new primary was designated
  * @param provenLossless whether the new primary provably has every acknowledged write
  */
-public record PendingDataLossCheck(NodeId formerPrimary, long epoch, Boolean provenLossless) {
-
-    public PendingDataLossCheck {
-        // Absent in JSON written by an older version.
-        provenLossless = requireNonNullElse(provenLossless, false);
-    }
+public record PendingDataLossCheck(NodeId formerPrimary, long epoch, boolean provenLossless) {
 
     /** Creates a check for a former primary whose writes may have been lost. */
     public PendingDataLossCheck(NodeId formerPrimary, long epoch) {

@@ -101,16 +101,12 @@ public record PostgresSettings(
         public static final Listeners NONE =
                 new Listeners(Optional.empty(), Optional.empty(), null, null, null, null, null, Optional.empty());
 
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public Listeners {
-            readWrite = requireNonNullElse(readWrite, Optional.empty());
-            readOnly = requireNonNullElse(readOnly, Optional.empty());
             holdTimeout = requireNonNullElse(holdTimeout, Duration.ofSeconds(30));
             connectTimeout = requireNonNullElse(connectTimeout, Duration.ofSeconds(1));
             idleTimeout = requireNonNullElse(idleTimeout, Duration.ZERO);
             maxConnections = requireNonNullElse(maxConnections, 1000);
             maximumLag = requireNonNullElse(maximumLag, 16L << 20);
-            proxyProtocol = requireNonNullElse(proxyProtocol, Optional.empty());
         }
 
         /** Creates listeners without the PROXY protocol. */

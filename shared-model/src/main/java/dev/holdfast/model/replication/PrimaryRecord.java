@@ -1,8 +1,7 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import java.util.Set;
  * @param pendingDataLossChecks former primaries that must return before their data loss can be measured, oldest first
  * @param drift the consequences of changes to the nodes that Holdfast did not make
  */
+@RecordBuilder
 public record PrimaryRecord(
         FencingToken fencingToken,
         FailoverPhase phase,
@@ -33,13 +33,11 @@ public record PrimaryRecord(
         Instant notBefore,
         MaintenanceTasks maintenanceTasks,
         List<PendingDataLossCheck> pendingDataLossChecks,
-        DriftStatus drift) {
+        DriftStatus drift)
+        implements PrimaryRecordBuilder.With {
 
     public PrimaryRecord {
-        // Absent in JSON written by an older version.
-        maintenanceTasks = requireNonNullElse(maintenanceTasks, MaintenanceTasks.NONE);
-        pendingDataLossChecks = List.copyOf(requireNonNullElse(pendingDataLossChecks, List.of()));
-        drift = requireNonNullElse(drift, DriftStatus.NONE);
+        pendingDataLossChecks = List.copyOf(pendingDataLossChecks);
         pendingReinit = Set.copyOf(pendingReinit);
         failovers = List.copyOf(failovers);
         if (blocked.isPresent() != (phase == FailoverPhase.BLOCKED)) {
@@ -102,132 +100,20 @@ public record PrimaryRecord(
                 DriftStatus.NONE);
     }
 
-    public PrimaryRecord withFencingToken(FencingToken next) {
-        return new PrimaryRecord(
-                next,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                failovers,
-                notBefore,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                drift);
-    }
-
     public PrimaryRecord transitionTo(FailoverPhase next, Instant now, Optional<Rejection> reason) {
-        return new PrimaryRecord(
-                fencingToken,
-                next,
-                now,
-                primaryState,
-                activeFailover,
-                reason,
-                pendingReinit,
-                failovers,
-                notBefore,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                drift);
+        return with().phase(next).since(now).blocked(reason).build();
     }
 
     public PrimaryRecord with(PrimaryState next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                next,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                failovers,
-                notBefore,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                drift);
+        return withPrimaryState(next);
     }
 
     public PrimaryRecord with(Optional<ActiveFailover> next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                primaryState,
-                next,
-                blocked,
-                pendingReinit,
-                failovers,
-                notBefore,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                drift);
-    }
-
-    public PrimaryRecord withPendingReinit(Set<NodeId> next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                next,
-                failovers,
-                notBefore,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                drift);
-    }
-
-    public PrimaryRecord withFailovers(List<Instant> next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                next,
-                notBefore,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                drift);
-    }
-
-    public PrimaryRecord withNotBefore(Instant next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                failovers,
-                next,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                drift);
+        return withActiveFailover(next);
     }
 
     public PrimaryRecord with(MaintenanceTasks next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                failovers,
-                notBefore,
-                next,
-                pendingDataLossChecks,
-                drift);
+        return withMaintenanceTasks(next);
     }
 
     /** Returns the pending checks in which acknowledged writes may have been lost. */
@@ -237,35 +123,7 @@ public record PrimaryRecord(
                 .toList();
     }
 
-    public PrimaryRecord withPendingDataLossChecks(List<PendingDataLossCheck> next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                failovers,
-                notBefore,
-                maintenanceTasks,
-                next,
-                drift);
-    }
-
     public PrimaryRecord with(DriftStatus next) {
-        return new PrimaryRecord(
-                fencingToken,
-                phase,
-                since,
-                primaryState,
-                activeFailover,
-                blocked,
-                pendingReinit,
-                failovers,
-                notBefore,
-                maintenanceTasks,
-                pendingDataLossChecks,
-                next);
+        return withDrift(next);
     }
 }

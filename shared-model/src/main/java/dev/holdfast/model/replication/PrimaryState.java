@@ -1,8 +1,7 @@
 package dev.holdfast.model.replication;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import java.util.Optional;
  * @param downSince since when the agent has reported the server as exited or starting without a command, or when a
  *     failover that stopped it was aborted; empty while the server is running
  */
+@RecordBuilder
 public record PrimaryState(
         NodeId primary,
         boolean confirmed,
@@ -35,12 +35,10 @@ public record PrimaryState(
         SyncQuorum desired,
         long desiredSinceStep,
         Optional<Lease> lease,
-        Optional<Instant> downSince) {
+        Optional<Instant> downSince)
+        implements PrimaryStateBuilder.With {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public PrimaryState {
-        lease = requireNonNullElse(lease, Optional.empty());
-        downSince = requireNonNullElse(downSince, Optional.empty());
         history = List.copyOf(history);
         if (!desired.implies(guaranteed)) {
             throw new IllegalArgumentException(
@@ -58,13 +56,7 @@ public record PrimaryState(
      * @param until the latest possible expiry of the last lease, on the store's clock. Known only after a new epoch has
      *     been stored, because no lease is granted after that
      */
-    public record Lease(Duration maxDuration, boolean acquired, Optional<Instant> until) {
-
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-        public Lease {
-            until = requireNonNullElse(until, Optional.empty());
-        }
-    }
+    public record Lease(Duration maxDuration, boolean acquired, Optional<Instant> until) {}
 
     /** Returns whether only the lease prevents the primary from acknowledging writes that a new primary would lack. */
     public boolean reliesOnLease() {
@@ -106,17 +98,7 @@ public record PrimaryState(
         }
         List<TimelineStart> next = new ArrayList<>(history);
         next.add(new TimelineStart(position.timeline(), forkedAt));
-        return new PrimaryState(
-                primary,
-                false,
-                next,
-                previousHighestTimeline,
-                highestTimeline,
-                guaranteed,
-                desired,
-                desiredSinceStep,
-                lease,
-                downSince);
+        return with().confirmed(false).history(next).build();
     }
 
     /** Returns the guaranteed quorum after a candidate that has every acknowledged write becomes primary. */
@@ -149,17 +131,7 @@ public record PrimaryState(
             next.removeIf(start -> start.timeline() >= position.timeline());
             next.add(new TimelineStart(position.timeline(), forkedAt));
         }
-        return new PrimaryState(
-                primary,
-                true,
-                next,
-                previousHighestTimeline,
-                highestTimeline,
-                guaranteed,
-                desired,
-                desiredSinceStep,
-                lease,
-                downSince);
+        return with().confirmed(true).history(next).build();
     }
 
     public PrimaryState designate(
@@ -178,44 +150,9 @@ public record PrimaryState(
     }
 
     public PrimaryState withSettings(SyncQuorum newGuaranteed, SyncQuorum settings, long step) {
-        return new PrimaryState(
-                primary,
-                confirmed,
-                history,
-                previousHighestTimeline,
-                highestTimeline,
-                newGuaranteed,
-                settings,
-                step,
-                lease,
-                downSince);
-    }
-
-    public PrimaryState withLease(Optional<Lease> next) {
-        return new PrimaryState(
-                primary,
-                confirmed,
-                history,
-                previousHighestTimeline,
-                highestTimeline,
-                guaranteed,
-                desired,
-                desiredSinceStep,
-                next,
-                downSince);
-    }
-
-    public PrimaryState withDownSince(Optional<Instant> next) {
-        return new PrimaryState(
-                primary,
-                confirmed,
-                history,
-                previousHighestTimeline,
-                highestTimeline,
-                guaranteed,
-                desired,
-                desiredSinceStep,
-                lease,
-                next);
+        return with().guaranteed(newGuaranteed)
+                .desired(settings)
+                .desiredSinceStep(step)
+                .build();
     }
 }

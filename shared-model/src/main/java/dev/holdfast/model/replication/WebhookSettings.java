@@ -61,14 +61,8 @@ public record WebhookSettings(
 
     static final String URL_MESSAGE = "must be an http or https URL";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public WebhookSettings {
-        fence = requireNonNullElse(fence, Optional.empty());
-        verify = requireNonNullElse(verify, Optional.empty());
-        rejoin = requireNonNullElse(rejoin, Optional.empty());
-        primary = requireNonNullElse(primary, Optional.empty());
         timeout = requireNonNullElse(timeout, Duration.ofSeconds(5));
-        authorization = requireNonNullElse(authorization, Optional.empty());
         timing = requireNonNullElse(timing, FailoverPolicy.Timing.DEFAULT);
         flapping = requireNonNullElse(flapping, FailoverPolicy.Flapping.DEFAULT);
         hooks = requireNonNullElse(hooks, List.of());

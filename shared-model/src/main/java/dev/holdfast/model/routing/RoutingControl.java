@@ -1,8 +1,7 @@
 package dev.holdfast.model.routing;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.journal.Revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,15 +14,17 @@ import java.util.Optional;
  * @param toggledAt when the control was last switched on or off, ignoring share changes; the Unix epoch if never
  * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
+@RecordBuilder
 public record RoutingControl(
         RoutingControlId id,
         ControlState state,
-        Integer share,
+        int share,
         Instant changedAt,
         Instant toggledAt,
         String changedBy,
         Optional<String> reason,
-        Revision version) {
+        Revision version)
+        implements RoutingControlBuilder.With {
 
     public static final int FULL_SHARE = 100;
 
@@ -36,16 +37,5 @@ public record RoutingControl(
             Optional<String> reason,
             Revision version) {
         this(id, state, FULL_SHARE, changedAt, changedAt, changedBy, reason, version);
-    }
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public RoutingControl {
-        share = requireNonNullElse(share, FULL_SHARE);
-        toggledAt = requireNonNullElse(toggledAt, changedAt);
-        reason = requireNonNullElse(reason, Optional.empty());
-    }
-
-    public RoutingControl withVersion(Revision newVersion) {
-        return new RoutingControl(id, state, share, changedAt, toggledAt, changedBy, reason, newVersion);
     }
 }

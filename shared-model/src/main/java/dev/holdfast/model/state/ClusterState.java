@@ -41,7 +41,6 @@ public record ClusterState(
 
     public static final ClusterState EMPTY = new ClusterState(Revision.NONE, List.of(), Map.of());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
     public ClusterState {
         regions = List.copyOf(regions);
         DisabledRegions known = requireNonNullElse(off, DisabledRegions.NONE);
@@ -50,7 +49,6 @@ public record ClusterState(
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey,
                         cluster -> cluster.getValue().withDisabledRegions(known.forCluster(cluster.getKey()))));
-        globalPause = requireNonNullElse(globalPause, Optional.empty());
     }
 
     /** Creates a state without a global pause or disabled regions. */
@@ -102,13 +100,9 @@ public record ClusterState(
         /** The share of a healthy node with weight 1. Weights are integers, so they are scaled to allow fractions. */
         public static final int FULL_SHARE = 100;
 
-        @SuppressWarnings("OptionalAssignedToNull") // Absent in JSON written by an older version.
         public ClusterSnapshot {
             nodes = List.copyOf(nodes);
             health = Map.copyOf(health);
-            primary = requireNonNullElse(primary, Optional.empty());
-            spares = requireNonNullElse(spares, Optional.empty());
-            traffic = requireNonNullElse(traffic, Optional.empty());
             off = Set.copyOf(requireNonNullElse(off, Set.of()));
         }
 

@@ -34,15 +34,11 @@ public record Balancing(
 
     public static final Balancing DEFAULT = new Balancing(BalancingPolicy.WEIGHTED_ROUND_ROBIN, Optional.empty(), 50);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Balancing {
         policy = requireNonNullElse(policy, BalancingPolicy.WEIGHTED_ROUND_ROBIN);
-        hashKey = requireNonNullElse(hashKey, Optional.empty());
         panicThreshold = requireNonNullElse(panicThreshold, 50);
         preferZone = requireNonNullElse(preferZone, false);
         slowStart = requireNonNullElse(slowStart, Duration.ZERO);
-        stickyCookie = requireNonNullElse(stickyCookie, Optional.empty());
-        regions = requireNonNullElse(regions, Optional.empty());
     }
 
     /** Creates settings without zone preference, slow start or sticky cookie. */

@@ -1,7 +1,5 @@
 package dev.holdfast.model.topology;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.time.Duration;
 import java.util.Optional;
 import org.hibernate.validator.constraints.time.DurationMax;
@@ -15,11 +13,4 @@ import org.hibernate.validator.constraints.time.DurationMin;
  */
 public record CertificateCheck(
         Optional<@DurationMin(seconds = 1) @DurationMax(days = 3650) Duration> degradedBefore,
-        Optional<@DurationMin(seconds = 1) @DurationMax(days = 3650) Duration> failedBefore) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public CertificateCheck {
-        degradedBefore = requireNonNullElse(degradedBefore, Optional.empty());
-        failedBefore = requireNonNullElse(failedBefore, Optional.empty());
-    }
-}
+        Optional<@DurationMin(seconds = 1) @DurationMax(days = 3650) Duration> failedBefore) {}

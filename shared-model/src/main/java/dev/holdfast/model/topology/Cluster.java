@@ -1,15 +1,12 @@
 package dev.holdfast.model.topology;
 
 import dev.holdfast.model.journal.Revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * A group of interchangeable nodes behind common routes.
  *
  * @param version the revision that last changed the cluster's settings or the declaration of one of its nodes
  */
-public record Cluster(ClusterId id, ClusterSettings settings, Revision version) {
-
-    public Cluster withVersion(Revision newVersion) {
-        return new Cluster(id, settings, newVersion);
-    }
-}
+@RecordBuilder
+public record Cluster(ClusterId id, ClusterSettings settings, Revision version) implements ClusterBuilder.With {}

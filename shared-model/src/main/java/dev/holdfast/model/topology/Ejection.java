@@ -32,11 +32,9 @@ public record Ejection(
 
     public static final Ejection DEFAULT = new Ejection(5, Duration.ofSeconds(10), Duration.ofMinutes(5), 50);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Ejection {
         consecutiveFailures = requireNonNullElse(consecutiveFailures, 5);
         failurePercent = requireNonNullElse(failurePercent, 50);
-        slowAfter = requireNonNullElse(slowAfter, Optional.empty());
         baseEjectionTime = requireNonNullElse(baseEjectionTime, Duration.ofSeconds(10));
         maxEjectionTime = requireNonNullElse(maxEjectionTime, Duration.ofMinutes(5));
         maxEjectionPercent = requireNonNullElse(maxEjectionPercent, 50);

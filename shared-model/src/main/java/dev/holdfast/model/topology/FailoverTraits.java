@@ -1,7 +1,5 @@
 package dev.holdfast.model.topology;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.util.Optional;
 
 /**
@@ -13,7 +11,7 @@ import java.util.Optional;
  * @param spare whether the node receives traffic only when needed; N+1 clusters only
  * @param tier 0 to 9; a higher tier receives traffic only if lower tiers have too few available nodes
  */
-public record FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover, Boolean spare, Integer tier) {
+public record FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover, boolean spare, int tier) {
 
     public static final int DEFAULT_PRIORITY = 100;
 
@@ -25,9 +23,6 @@ public record FailoverTraits(Optional<Endpoint> agent, int priority, boolean nof
     public static final FailoverTraits DEFAULT = new FailoverTraits(Optional.empty(), DEFAULT_PRIORITY, false);
 
     public FailoverTraits {
-        // Absent in JSON written by an older version.
-        spare = requireNonNullElse(spare, false);
-        tier = requireNonNullElse(tier, 0);
         if (priority < 0 || priority > MAX_PRIORITY) {
             throw new IllegalArgumentException(
                     "a priority must be between 0 and " + MAX_PRIORITY + " (got " + priority + ")");
@@ -38,7 +33,7 @@ public record FailoverTraits(Optional<Endpoint> agent, int priority, boolean nof
     }
 
     /** Creates the attributes of a node in tier 0. */
-    public FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover, Boolean spare) {
+    public FailoverTraits(Optional<Endpoint> agent, int priority, boolean nofailover, boolean spare) {
         this(agent, priority, nofailover, spare, 0);
     }
 

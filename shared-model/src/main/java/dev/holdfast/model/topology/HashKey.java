@@ -1,7 +1,5 @@
 package dev.holdfast.model.topology;
 
-import static java.util.Objects.requireNonNullElse;
-
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
@@ -20,10 +18,4 @@ public record HashKey(
     static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
 
     static final String TOKEN_MESSAGE = "must be a name without spaces, such as X-User";
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public HashKey {
-        header = requireNonNullElse(header, Optional.empty());
-        cookie = requireNonNullElse(cookie, Optional.empty());
-    }
 }

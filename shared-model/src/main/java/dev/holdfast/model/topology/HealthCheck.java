@@ -3,6 +3,7 @@ package dev.holdfast.model.topology;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;
@@ -57,6 +58,8 @@ import org.hibernate.validator.constraints.time.DurationMin;
  * @param postgresql the SQL settings for POSTGRESQL checks; default: no SQL, so no credentials are needed
  * @param regions overrides for the nodes in specific regions; default: none
  */
+@RecordBuilder
+@RecordBuilder.Options(inheritComponentAnnotations = false)
 public record HealthCheck(
         CheckType type,
 
@@ -110,7 +113,8 @@ public record HealthCheck(
         Optional<@Valid PostgresCheck> postgresql,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 100)
-        Map<RegionId, @NotNull @Valid RegionalCheck> regions) {
+        Map<RegionId, @NotNull @Valid RegionalCheck> regions)
+        implements HealthCheckBuilder.With {
 
     /** PostgreSQL forks a process for each check, so a healthy server should receive only a few checks per second. */
     private static final Duration POSTGRES_FAST_INTERVAL = Duration.ofMillis(250);
@@ -119,32 +123,17 @@ public record HealthCheck(
 
     public static final HealthCheck POSTGRESQL = defaultOf(CheckType.POSTGRESQL);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public HealthCheck {
         type = requireNonNullElse(type, CheckType.HTTP);
         path = requireNonNullElse(path, "/");
         expectedStatus = requireNonNullElse(expectedStatus, "200-299");
-        port = requireNonNullElse(port, Optional.empty());
         tlsVerify = requireNonNullElse(tlsVerify, true);
-        serverName = requireNonNullElse(serverName, Optional.empty());
-        postgresql = requireNonNullElse(postgresql, Optional.empty());
         boolean quick = type == CheckType.POSTGRESQL && postgresql.isEmpty();
         interval = requireNonNullElse(interval, Duration.ofSeconds(1));
         timeout = requireNonNullElse(timeout, quick ? Duration.ofMillis(200) : Duration.ofMillis(500));
-        fastInterval = requireNonNullElse(fastInterval, Optional.empty());
         rise = requireNonNullElse(rise, 2);
         fall = requireNonNullElse(fall, 3);
         jitter = requireNonNullElse(jitter, 0.1);
-        degradedAfter = requireNonNullElse(degradedAfter, Optional.empty());
-        authorization = requireNonNullElse(authorization, Optional.empty());
-        http = requireNonNullElse(http, Optional.empty());
-        tcp = requireNonNullElse(tcp, Optional.empty());
-        certificate = requireNonNullElse(certificate, Optional.empty());
-        grpc = requireNonNullElse(grpc, Optional.empty());
-        redis = requireNonNullElse(redis, Optional.empty());
-        dns = requireNonNullElse(dns, Optional.empty());
-        heartbeat = requireNonNullElse(heartbeat, Optional.empty());
-        flapDamping = requireNonNullElse(flapDamping, Optional.empty());
         dependsOn = requireNonNullElse(dependsOn, List.of());
         regions = requireNonNullElse(regions, Map.of());
     }
@@ -223,10 +212,6 @@ public record HealthCheck(
         return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
     }
 
-    public HealthCheck withAuthorization(Optional<String> secret) {
-        return with(RegionalCheck.NO_OVERRIDES, secret, regions);
-    }
-
     /** Returns the check with the overrides of the region applied. */
     public HealthCheck forRegion(RegionId region) {
         RegionalCheck overrides = regions.get(region);
@@ -235,32 +220,16 @@ public record HealthCheck(
 
     private HealthCheck with(
             RegionalCheck overrides, Optional<String> secret, Map<RegionId, RegionalCheck> otherRegions) {
-        return new HealthCheck(
-                type,
-                path,
-                expectedStatus,
-                overrides.port().or(() -> port),
-                tlsVerify,
-                overrides.interval().orElse(interval),
-                overrides.fastInterval().or(() -> fastInterval),
-                overrides.timeout().orElse(timeout),
-                overrides.rise().orElse(rise),
-                overrides.fall().orElse(fall),
-                jitter,
-                overrides.degradedAfter().or(() -> degradedAfter),
-                secret,
-                http,
-                tcp,
-                certificate,
-                grpc,
-                redis,
-                dns,
-                heartbeat,
-                flapDamping,
-                dependsOn,
-                serverName,
-                postgresql,
-                otherRegions);
+        return with().port(overrides.port().or(() -> port))
+                .interval(overrides.interval().orElse(interval))
+                .fastInterval(overrides.fastInterval().or(() -> fastInterval))
+                .timeout(overrides.timeout().orElse(timeout))
+                .rise(overrides.rise().orElse(rise))
+                .fall(overrides.fall().orElse(fall))
+                .degradedAfter(overrides.degradedAfter().or(() -> degradedAfter))
+                .authorization(secret)
+                .regions(otherRegions)
+                .build();
     }
 
     /** Returns the base check and its variant for each region that has overrides. */

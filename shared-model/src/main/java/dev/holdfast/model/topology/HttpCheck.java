@@ -55,13 +55,10 @@ public record HttpCheck(
         HEAD
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public HttpCheck {
         method = requireNonNullElse(method, Method.GET);
         headers = requireNonNullElse(headers, Map.of());
         expectedHeaders = requireNonNullElse(expectedHeaders, Map.of());
-        expectedText = requireNonNullElse(expectedText, Optional.empty());
-        expectedPattern = requireNonNullElse(expectedPattern, Optional.empty());
         expectedJson = requireNonNullElse(expectedJson, Map.of());
     }
 

@@ -33,14 +33,8 @@ public record Limits(
 
     public static final Limits NONE = new Limits(Optional.empty(), Optional.empty(), false);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Limits {
-        nodeRequests = requireNonNullElse(nodeRequests, Optional.empty());
-        clusterRequests = requireNonNullElse(clusterRequests, Optional.empty());
         adaptive = requireNonNullElse(adaptive, false);
-        bodySize = requireNonNullElse(bodySize, Optional.empty());
-        streamIdleTimeout = requireNonNullElse(streamIdleTimeout, Optional.empty());
-        nodeRate = requireNonNullElse(nodeRate, Optional.empty());
     }
 
     /** Creates limits with an unknown node rate. */

@@ -2,6 +2,7 @@ package dev.holdfast.model.topology;
 
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.journal.Revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  *     empty while it is joining
  * @param version the revision of the last change
  */
+@RecordBuilder
 public record Node(
         NodeId id,
         ClusterId cluster,
@@ -24,7 +26,8 @@ public record Node(
         Map<String, String> labels,
         AdminState adminState,
         Optional<Long> synchronizedIn,
-        Revision version) {
+        Revision version)
+        implements NodeBuilder.With {
 
     public static final int DEFAULT_WEIGHT = 1;
 
@@ -80,24 +83,5 @@ public record Node(
         return Optional.ofNullable(labels.get(RELEASE_LABEL))
                 .filter(number -> number.matches("[1-9][0-9]{0,17}"))
                 .map(Long::valueOf);
-    }
-
-    public Node withAdminState(AdminState newState) {
-        return new Node(
-                id, cluster, region, zone, address, weight, failover, labels, newState, synchronizedIn, version);
-    }
-
-    public Node withWeight(int newWeight) {
-        return new Node(
-                id, cluster, region, zone, address, newWeight, failover, labels, adminState, synchronizedIn, version);
-    }
-
-    public Node withSynchronizedIn(Optional<Long> incarnation) {
-        return new Node(id, cluster, region, zone, address, weight, failover, labels, adminState, incarnation, version);
-    }
-
-    public Node withVersion(Revision newVersion) {
-        return new Node(
-                id, cluster, region, zone, address, weight, failover, labels, adminState, synchronizedIn, newVersion);
     }
 }

@@ -28,10 +28,7 @@ public record NodeTls(
 
     public static final NodeTls DEFAULT = new NodeTls(Optional.empty(), true, Optional.empty());
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public NodeTls {
-        serverName = requireNonNullElse(serverName, Optional.empty());
         verify = requireNonNullElse(verify, true);
-        ca = requireNonNullElse(ca, Optional.empty());
     }
 }

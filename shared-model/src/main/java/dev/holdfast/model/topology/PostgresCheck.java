@@ -50,13 +50,9 @@ public record PostgresCheck(
         ANY
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public PostgresCheck {
         database = requireNonNullElse(database, "postgres");
         tls = requireNonNullElse(tls, false);
         role = requireNonNullElse(role, Role.ANY);
-        maximumLag = requireNonNullElse(maximumLag, Optional.empty());
-        query = requireNonNullElse(query, Optional.empty());
-        expected = requireNonNullElse(expected, Optional.empty());
     }
 }

@@ -36,12 +36,10 @@ public record RateLimit(
             @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.TOKEN_MESSAGE)
             String header) {}
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RateLimit {
         per = requireNonNullElse(per, Duration.ofSeconds(1));
         // The default is null if requests is missing, which validation reports.
         burst = burst == null ? requests : burst;
-        client = requireNonNullElse(client, Optional.empty());
     }
 
     /** Returns the time that an empty bucket needs to refill completely. */

@@ -1,7 +1,5 @@
 package dev.holdfast.model.topology;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.util.Optional;
 
 /**
@@ -15,10 +13,5 @@ public record RedisCheck(Optional<Role> role) {
     public enum Role {
         MASTER,
         REPLICA
-    }
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public RedisCheck {
-        role = requireNonNullElse(role, Optional.empty());
     }
 }

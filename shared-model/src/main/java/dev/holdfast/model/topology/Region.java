@@ -1,6 +1,7 @@
 package dev.holdfast.model.topology;
 
 import dev.holdfast.model.journal.Revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 
@@ -10,15 +11,12 @@ import java.util.Map;
  * @param zones the failure domains within the region; at least one
  * @param version the revision of the last change; {@link Revision#NONE} until it is stored
  */
-public record Region(
-        RegionId id, String displayName, List<ZoneId> zones, Map<String, String> labels, Revision version) {
+@RecordBuilder
+public record Region(RegionId id, String displayName, List<ZoneId> zones, Map<String, String> labels, Revision version)
+        implements RegionBuilder.With {
 
     public Region {
         zones = List.copyOf(zones);
         labels = Map.copyOf(labels);
-    }
-
-    public Region withVersion(Revision newVersion) {
-        return new Region(id, displayName, zones, labels, newVersion);
     }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.model.topology;
 
-import static java.util.Objects.requireNonNullElse;
-
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
@@ -27,15 +25,4 @@ public record RegionalCheck(
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public RegionalCheck {
-        port = requireNonNullElse(port, Optional.empty());
-        interval = requireNonNullElse(interval, Optional.empty());
-        fastInterval = requireNonNullElse(fastInterval, Optional.empty());
-        timeout = requireNonNullElse(timeout, Optional.empty());
-        rise = requireNonNullElse(rise, Optional.empty());
-        fall = requireNonNullElse(fall, Optional.empty());
-        degradedAfter = requireNonNullElse(degradedAfter, Optional.empty());
-    }
 }

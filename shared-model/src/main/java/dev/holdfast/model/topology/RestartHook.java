@@ -39,10 +39,8 @@ public record RestartHook(
     /** Replaces a secret in all output. In a declaration, it means that the stored secret is retained. */
     public static final String MASKED = "***";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public RestartHook {
         timeout = requireNonNullElse(timeout, Duration.ofSeconds(60));
-        authorization = requireNonNullElse(authorization, Optional.empty());
     }
 
     /** Returns a copy with secrets masked. */

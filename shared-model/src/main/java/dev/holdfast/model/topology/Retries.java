@@ -30,10 +30,8 @@ public record Retries(
 
     public static final Retries DEFAULT = new Retries(3, Optional.empty(), true, Duration.ofSeconds(30), 20, 3);
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Retries {
         maxAttempts = requireNonNullElse(maxAttempts, 3);
-        perTryTimeout = requireNonNullElse(perTryTimeout, Optional.empty());
         hedge = requireNonNullElse(hedge, true);
         requestTimeout = requireNonNullElse(requestTimeout, Duration.ofSeconds(30));
         budgetPercent = requireNonNullElse(budgetPercent, 20);

@@ -37,13 +37,11 @@ public record Route(
 
     public static final String ANY_HOST = "*";
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Route {
         host = requireNonNullElse(host, ANY_HOST);
         pathPrefix = requireNonNullElse(pathPrefix, "/");
         nodes = requireNonNullElse(nodes, Map.of());
         priority = requireNonNullElse(priority, Priority.NORMAL);
-        rateLimit = requireNonNullElse(rateLimit, Optional.empty());
     }
 
     /** Creates a route with defaults for all other fields. */

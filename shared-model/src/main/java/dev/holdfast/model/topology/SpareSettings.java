@@ -21,9 +21,7 @@ public record SpareSettings(
 
     public static final SpareSettings DEFAULT = new SpareSettings(Optional.empty(), Duration.ofMinutes(1));
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public SpareSettings {
-        required = requireNonNullElse(required, Optional.empty());
         stabilization = requireNonNullElse(stabilization, Duration.ofMinutes(1));
     }
 }

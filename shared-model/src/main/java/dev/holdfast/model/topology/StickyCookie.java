@@ -31,9 +31,7 @@ public record StickyCookie(
         REGION
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public StickyCookie {
-        maxAge = requireNonNullElse(maxAge, Optional.empty());
         scope = requireNonNullElse(scope, Scope.NODE);
     }
 

@@ -1,7 +1,5 @@
 package dev.holdfast.model.topology;
 
-import static java.util.Objects.requireNonNullElse;
-
 import jakarta.validation.constraints.Size;
 import java.util.Optional;
 
@@ -12,11 +10,4 @@ import java.util.Optional;
  * @param expect text that the response must contain; default: connecting is sufficient
  */
 public record TcpCheck(
-        Optional<@Size(min = 1, max = 4096) String> send, Optional<@Size(min = 1, max = 4096) String> expect) {
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public TcpCheck {
-        send = requireNonNullElse(send, Optional.empty());
-        expect = requireNonNullElse(expect, Optional.empty());
-    }
-}
+        Optional<@Size(min = 1, max = 4096) String> send, Optional<@Size(min = 1, max = 4096) String> expect) {}

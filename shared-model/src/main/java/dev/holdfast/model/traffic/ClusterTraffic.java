@@ -2,6 +2,7 @@ package dev.holdfast.model.traffic;
 
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -12,22 +13,12 @@ import java.util.Optional;
  *     {@link Revision#NONE} if the cache was never purged
  * @param version the revision of the last change
  */
-public record ClusterTraffic(ClusterId cluster, Optional<Fault> fault, Revision cachePurged, Revision version) {
+@RecordBuilder
+public record ClusterTraffic(ClusterId cluster, Optional<Fault> fault, Revision cachePurged, Revision version)
+        implements ClusterTrafficBuilder.With {
 
     /** Returns the state of a cluster without any fault or purge. */
     public static ClusterTraffic none(ClusterId cluster) {
         return new ClusterTraffic(cluster, Optional.empty(), Revision.NONE, Revision.NONE);
-    }
-
-    public ClusterTraffic withFault(Optional<Fault> newFault) {
-        return new ClusterTraffic(cluster, newFault, cachePurged, version);
-    }
-
-    public ClusterTraffic withCachePurged(Revision purge) {
-        return new ClusterTraffic(cluster, fault, purge, version);
-    }
-
-    public ClusterTraffic withVersion(Revision newVersion) {
-        return new ClusterTraffic(cluster, fault, cachePurged, newVersion);
     }
 }

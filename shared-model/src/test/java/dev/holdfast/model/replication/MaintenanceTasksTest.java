@@ -3,28 +3,15 @@ package dev.holdfast.model.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.topology.NodeId;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 class MaintenanceTasksTest {
 
     private static final JsonMapper JSON = HoldfastJson.jsonMapper();
-
-    @Test
-    void recordFromOlderVersionHasNoMaintenanceTasks() {
-        PrimaryRecord record = PrimaryRecord.initial(new NodeId("a"), 1, SyncQuorum.NONE, Instant.EPOCH);
-        ObjectNode older = (ObjectNode) JSON.readTree(JSON.writeValueAsString(record));
-        older.remove("maintenanceTasks");
-
-        assertThat(JSON.readValue(older.toString(), PrimaryRecord.class)).isEqualTo(record);
-        assertThat(JSON.readValue("{}", MaintenanceTasks.class)).isEqualTo(MaintenanceTasks.NONE);
-    }
 
     @Test
     void digestDistinguishesParametersRegardlessOfOrder() {

@@ -47,10 +47,8 @@ public record ApplicationSettings(
             Optional<@Valid Scaling> scaling,
             @Valid Resources resources) {
 
-        @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
         public RegionSettings {
             environment = requireNonNullElse(environment, Map.of());
-            scaling = requireNonNullElse(scaling, Optional.empty());
             resources = requireNonNullElse(resources, Resources.NONE);
         }
 

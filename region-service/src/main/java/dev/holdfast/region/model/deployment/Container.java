@@ -1,7 +1,5 @@
 package dev.holdfast.region.model.deployment;
 
-import static java.util.Objects.requireNonNullElse;
-
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
@@ -30,10 +28,4 @@ public record Container(
                 memory) {
 
     static final String QUANTITY = "[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?";
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public Container {
-        cpu = requireNonNullElse(cpu, Optional.empty());
-        memory = requireNonNullElse(memory, Optional.empty());
-    }
 }

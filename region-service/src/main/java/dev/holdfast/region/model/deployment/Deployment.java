@@ -1,7 +1,5 @@
 package dev.holdfast.region.model.deployment;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.RegionId;
@@ -31,11 +29,8 @@ public record Deployment(
         Optional<String> outcome,
         Revision version) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Deployment {
         regions = Map.copyOf(regions);
-        endedAt = requireNonNullElse(endedAt, Optional.empty());
-        outcome = requireNonNullElse(outcome, Optional.empty());
     }
 
     public DeploymentId id() {

@@ -35,13 +35,9 @@ public record Release(
         Optional<@Valid Container> container,
         Optional<@Valid Chart> chart) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Release {
-        artifact = requireNonNullElse(artifact, Optional.empty());
         command = requireNonNullElse(command, List.of());
         environment = requireNonNullElse(environment, Map.of());
-        container = requireNonNullElse(container, Optional.empty());
-        chart = requireNonNullElse(chart, Optional.empty());
     }
 
     /** Creates a release that runs on hosts. */

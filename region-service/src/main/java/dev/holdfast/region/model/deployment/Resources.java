@@ -1,7 +1,5 @@
 package dev.holdfast.region.model.deployment;
 
-import static java.util.Objects.requireNonNullElse;
-
 import jakarta.validation.constraints.Pattern;
 import java.util.Optional;
 
@@ -18,10 +16,4 @@ public record Resources(
                 memory) {
 
     public static final Resources NONE = new Resources(Optional.empty(), Optional.empty());
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public Resources {
-        cpu = requireNonNullElse(cpu, Optional.empty());
-        memory = requireNonNullElse(memory, Optional.empty());
-    }
 }

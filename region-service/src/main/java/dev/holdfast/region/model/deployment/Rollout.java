@@ -1,7 +1,5 @@
 package dev.holdfast.region.model.deployment;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -46,13 +44,6 @@ public record Rollout(
         ROLLING_BACK,
         /** Only the previous release runs. */
         ROLLED_BACK
-    }
-
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
-    public Rollout {
-        previousRelease = requireNonNullElse(previousRelease, Optional.empty());
-        holdingSince = requireNonNullElse(holdingSince, Optional.empty());
-        failure = requireNonNullElse(failure, Optional.empty());
     }
 
     /** Returns the rollout of a region whose wave has not started. */

@@ -29,12 +29,8 @@ public record Scaling(
         Optional<@Min(1) @Max(10_000) Integer> cpu,
         @DurationMin(millis = 0) @DurationMax(hours = 24) Duration stabilizationWindow) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Scaling {
         min = requireNonNullElse(min, 1);
-        nodeRate = requireNonNullElse(nodeRate, Optional.empty());
-        latency = requireNonNullElse(latency, Optional.empty());
-        cpu = requireNonNullElse(cpu, Optional.empty());
         stabilizationWindow = requireNonNullElse(stabilizationWindow, Duration.ofMinutes(5));
     }
 

@@ -65,12 +65,8 @@ public record Evacuation(
         ENDED
     }
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public Evacuation {
-        healthySince = requireNonNullElse(healthySince, Optional.empty());
         stuck = requireNonNullElse(stuck, Set.of());
-        reason = requireNonNullElse(reason, Optional.empty());
-        endedAt = requireNonNullElse(endedAt, Optional.empty());
     }
 
     public EvacuationId id() {

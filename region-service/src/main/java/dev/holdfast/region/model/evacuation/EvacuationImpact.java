@@ -1,7 +1,5 @@
 package dev.holdfast.region.model.evacuation;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.holdfast.model.topology.ClusterId;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +25,7 @@ public record EvacuationImpact(
         List<ClusterId> withoutRedundancy,
         List<ClusterId> primaries) {
 
-    @SuppressWarnings("OptionalAssignedToNull") // Jackson passes null for an absent field.
     public EvacuationImpact {
-        share = requireNonNullElse(share, Optional.empty());
-        utilization = requireNonNullElse(utilization, Optional.empty());
         overloaded = List.copyOf(overloaded);
         withoutRedundancy = List.copyOf(withoutRedundancy);
         primaries = List.copyOf(primaries);
