@@ -215,7 +215,7 @@ final class QuickstartStack {
         Optional.ofNullable(restartHookServer).ifPresent(RestartHookServer::close);
         List<String> services = new ArrayList<>(List.of(Services.FAILOVER, Services.REGION));
         for (int observer = 1; observer <= Ports.OBSERVERS; observer++) {
-            services.add(Services.healthProcess(observer));
+            services.add(Layout.healthProcess(observer));
         }
         supervisor.stopAll(List.of(
                 List.of(LedgerProcess.NAME),

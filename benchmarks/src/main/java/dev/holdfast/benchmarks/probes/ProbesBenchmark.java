@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks.probes;
 
+import dev.holdfast.quickstart.region.Layout;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.UnixOperatingSystemMXBean;
@@ -99,7 +100,7 @@ final class ProbesBenchmark extends Benchmark {
                         RunningQuickstart.start(data.resolve("holdfast"), ports, "--no-database")) {
             System.out.println(servers.name() + " at " + servers.url());
             for (int other = 2; other <= Ports.OBSERVERS; other++) {
-                quickstart.freeze(Services.healthProcess(other));
+                quickstart.freeze(Layout.healthProcess(other));
             }
             for (int cluster = 0; cluster < clusters; cluster++) {
                 quickstart.control().put("/api/v1/clusters/many-" + cluster, declaration(cluster, port));
@@ -167,7 +168,7 @@ final class ProbesBenchmark extends Benchmark {
     /** Restarts the first observer with the JVM defaults, because the quickstart limits memory and JIT compilation. */
     private static Process startProductionObserver(RunningQuickstart quickstart, Path data)
             throws IOException, InterruptedException {
-        String name = Services.healthProcess(1);
+        String name = Layout.healthProcess(1);
         long pid = quickstart.pid(name).orElseThrow();
         List<String> arguments = List.of(
                 ProcessHandle.of(pid).flatMap(each -> each.info().arguments()).orElseThrow());

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.forwarding;
 
+import reactor.netty.http.HttpDecoderSpec;
 import dev.holdfast.gateway.DataPlaneLimits;
 import dev.holdfast.gateway.GatewaySettings;
 import dev.holdfast.model.topology.Endpoint;
@@ -113,7 +114,7 @@ final class ConnectionPool implements SmartLifecycle {
                 .disableRetry(true)
                 .resolver(resolvers)
                 .doOnRequest(Attempt::onRequest)
-                .httpResponseDecoder(decoder -> DataPlane.withSizeLimits(decoder, limits))
+                .httpResponseDecoder(decoder -> withSizeLimits(decoder, limits))
                 .http2Settings(http2 -> http2.maxHeaderListSize(limits.headers().toBytes()))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis)
                 // A failed write must not close the connection before an early response has been read.
@@ -143,4 +144,10 @@ final class ConnectionPool implements SmartLifecycle {
     public boolean isRunning() {
         return running;
     }
+
+    static <T extends HttpDecoderSpec<T>> T withSizeLimits(T decoder, DataPlaneLimits limits) {
+        return decoder.maxInitialLineLength((int) limits.requestLine().toBytes())
+                .maxHeaderSize((int) limits.headers().toBytes());
+    }
+
 }

@@ -162,7 +162,7 @@ public class DataPlane {
     private static HttpServer withLimits(HttpServer server, DataPlaneLimits limits, PathSettings paths) {
         PathNormalizer normalizer = new PathNormalizer(paths);
         return server.idleTimeout(limits.clientIdleTimeout())
-                .httpRequestDecoder(decoder -> withSizeLimits(decoder, limits))
+                .httpRequestDecoder(decoder -> ConnectionPool.withSizeLimits(decoder, limits))
                 .http2Settings(http2 -> http2.maxHeaderListSize(limits.headers().toBytes()))
                 .doOnChannelInit((observer, channel, remote) ->
                         ClientPipelineConfigurer.install(channel, limits.streamIdleTimeout(), normalizer))
@@ -194,10 +194,6 @@ public class DataPlane {
                 withLimits(address == null ? plain : plain.host(address.getHostAddress()), settings.limits(), paths));
     }
 
-    static <T extends HttpDecoderSpec<T>> T withSizeLimits(T decoder, DataPlaneLimits limits) {
-        return decoder.maxInitialLineLength((int) limits.requestLine().toBytes())
-                .maxHeaderSize((int) limits.headers().toBytes());
-    }
 
     @Bean
     ConnectionPool connectionPool(GatewaySettings settings) {

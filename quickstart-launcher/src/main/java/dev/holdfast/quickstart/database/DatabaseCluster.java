@@ -108,7 +108,7 @@ public final class DatabaseCluster {
         declareListeners(cluster.putObject("postgresql").putObject("listeners"));
         ArrayNode nodes = cluster.putArray("nodes");
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
-            declareAddresses(nodes.addObject().put("id", DatabaseNodes.name(number)), number)
+            declareAddresses(nodes.addObject().put("id", Layout.databaseNode(number)), number)
                     .put("region", layout.regionOfDatabase(number))
                     .put("zone", layout.isMultiRegion() ? "a" : SampleNodes.zone(number));
         }

@@ -1,5 +1,6 @@
 package dev.holdfast.quickstart.database;
 
+import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.port.Ports;
@@ -18,15 +19,12 @@ public final class DatabaseNodes {
 
     private DatabaseNodes() {}
 
-    /** Returns the name of the node and of its agent process. Numbers start at 1. */
-    public static String name(int number) {
-        return "db-" + number;
-    }
+
 
     public static List<String> names() {
         List<String> names = new ArrayList<>();
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
-            names.add(name(number));
+            names.add(Layout.databaseNode(number));
         }
         return List.copyOf(names);
     }
@@ -38,7 +36,7 @@ public final class DatabaseNodes {
      */
     public static Map<String, Object> settings(
             int number, DataDirectory data, Secrets secrets, Ports ports, Path binDir) throws IOException {
-        String node = name(number);
+        String node = Layout.databaseNode(number);
         Map<String, Object> settings = new HashMap<>();
         settings.put("server.port", ports.agent(number));
         settings.put("holdfast.agent.cluster", DatabaseCluster.ID);

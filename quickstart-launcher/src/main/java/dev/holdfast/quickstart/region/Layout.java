@@ -1,8 +1,6 @@
 package dev.holdfast.quickstart.region;
 
-import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.port.Ports;
-import dev.holdfast.quickstart.service.Services;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -68,17 +66,27 @@ public record Layout(int regions, boolean database, boolean compact) {
         return "host-" + region;
     }
 
+    /** Returns the name of a database node and of its agent's process. */
+    public static String databaseNode(int number) {
+        return "db-" + number;
+    }
+
+    /** Returns the process name of an observer. */
+    public static String healthProcess(int observer) {
+        return "health-service-" + observer;
+    }
+
     /** Returns the processes that fail when the region fails. */
     public List<String> processesIn(String region) {
         List<String> processes = new ArrayList<>(List.of(gateway(region), host(region)));
         for (int number = 1; database && number <= Ports.DATABASE_NODES; number++) {
             if (regionOfDatabase(number).equals(region)) {
-                processes.add(DatabaseNodes.name(number));
+                processes.add(databaseNode(number));
             }
         }
         for (int number = 1; number <= observers(); number++) {
             if (locationOfObserver(number).equals(region)) {
-                processes.add(Services.healthProcess(number));
+                processes.add(healthProcess(number));
             }
         }
         return List.copyOf(processes);

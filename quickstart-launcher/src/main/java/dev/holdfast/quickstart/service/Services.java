@@ -87,10 +87,7 @@ public final class Services {
         this.postgresBinDir = postgresBinDir;
     }
 
-    /** Returns the process name of an observer. Numbers start at 1. */
-    public static String healthProcess(int observer) {
-        return HEALTH + "-" + observer;
-    }
+
 
     /** Returns the JVM options of a service. */
     public static List<String> jvmOptions(String service) {
@@ -183,7 +180,7 @@ public final class Services {
         List<Launch> launches = new ArrayList<>();
         launches.add(control(REGION, REGION, ports.region(), Map.of()));
         for (int observer = 1; observer <= layout.observers(); observer++) {
-            launches.add(control(healthProcess(observer), HEALTH, ports.health(observer), observer(observer)));
+            launches.add(control(Layout.healthProcess(observer), HEALTH, ports.health(observer), observer(observer)));
         }
         launches.add(control(FAILOVER, FAILOVER, ports.failover(), Map.of()));
         launches.add(gateway());
@@ -218,7 +215,7 @@ public final class Services {
     private Launch agent(int number) throws IOException {
         Map<String, Object> settings = DatabaseNodes.settings(number, data, secrets, ports, postgresBinDir);
         int port = ports.agent(number);
-        return new Launch(DatabaseNodes.name(number), AGENT, port, port, settings);
+        return new Launch(Layout.databaseNode(number), AGENT, port, port, settings);
     }
 
     private Launch gateway() throws IOException {

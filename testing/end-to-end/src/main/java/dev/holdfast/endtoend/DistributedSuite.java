@@ -1,5 +1,6 @@
 package dev.holdfast.endtoend;
 
+import dev.holdfast.quickstart.region.Layout;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.quickstart.data.DataDirectory;
@@ -126,7 +127,7 @@ public final class DistributedSuite implements AutoCloseable {
                     "holdfast.health.observer.id", "health-" + number,
                     "holdfast.health.observer.location", "network-" + number,
                     "holdfast.health.observer.declared", OBSERVERS);
-            String process = Services.healthProcess(number);
+            String process = Layout.healthProcess(number);
             processes.add(service(
                     process,
                     Services.HEALTH,
