@@ -30,15 +30,15 @@ public record GatewaySettings(
     public GatewaySettings {
         trustedProxies = List.copyOf(trustedProxies);
         // Fail at startup if a range is invalid.
-        var _ = trusted(trustedProxies);
+        var _ = parseTrustedProxies(trustedProxies);
     }
 
     /** Returns the trusted proxies in front of the data port. */
-    public TrustedAddresses trusted() {
-        return trusted(trustedProxies);
+    public TrustedAddresses parseTrustedProxies() {
+        return parseTrustedProxies(trustedProxies);
     }
 
-    private static TrustedAddresses trusted(List<String> ranges) {
+    private static TrustedAddresses parseTrustedProxies(List<String> ranges) {
         return new TrustedAddresses("holdfast.gateway.trusted-proxies", ranges);
     }
 

@@ -102,7 +102,7 @@ class RoutingConfiguration {
                         ThreadLocalRandom::current,
                         nanoClock,
                         settings.locality(),
-                        monitor::nearest),
+                        monitor::nearestRegions),
                 nanoClock);
     }
 

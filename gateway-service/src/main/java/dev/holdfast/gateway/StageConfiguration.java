@@ -40,7 +40,7 @@ public class StageConfiguration {
                 feed,
                 new ResponseCache(
                         limits,
-                        settings.trusted(),
+                        settings.parseTrustedProxies(),
                         new ResponseCache.Clocks(clock, nanoClock, Schedulers.parallel()),
                         meters,
                         registry));

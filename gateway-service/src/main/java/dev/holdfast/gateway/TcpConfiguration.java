@@ -46,20 +46,20 @@ class TcpConfiguration {
     @Bean
     HealthIndicator tcpListeners(TcpProxy tcp) {
         return () -> {
-            List<UnservedListener> unserved = tcp.unserved();
+            List<UnservedListener> unserved = tcp.unservedListeners();
             return unserved.isEmpty()
                     ? Health.up().build()
                     : Health.outOfService()
                             .withDetail(
                                     "unserved",
                                     unserved.stream()
-                                            .map(TcpConfiguration::description)
+                                            .map(TcpConfiguration::describe)
                                             .toList())
                             .build();
         };
     }
 
-    private static String description(UnservedListener unserved) {
+    private static String describe(UnservedListener unserved) {
         return unserved.listener() + ", port " + unserved.port() + ": " + unserved.reason();
     }
 }

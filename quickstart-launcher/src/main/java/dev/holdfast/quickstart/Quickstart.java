@@ -123,7 +123,7 @@ public final class Quickstart {
             return EXIT_FAILURE;
         }
         requireBuilt(home);
-        data.requireTopology(layout.command());
+        data.requireTopology(layout.launchCommand());
         QuickstartStack quickstartStack = new QuickstartStack(
                 home,
                 data,
@@ -142,7 +142,7 @@ public final class Quickstart {
     }
 
     private static void requireBuilt(Path home) throws ProcessFailedException {
-        for (Path jar : QuickstartStack.jars(home)) {
+        for (Path jar : QuickstartStack.requiredJars(home)) {
             if (!Files.exists(jar)) {
                 throw new ProcessFailedException(jar + " is missing; start without --no-build to build it");
             }

@@ -88,7 +88,7 @@ final class QuickstartStack {
     }
 
     /** Returns the jars that the build produces and the quickstart runs. */
-    static List<Path> jars(Path home) {
+    static List<Path> requiredJars(Path home) {
         return Stream.of(
                         Services.REGION,
                         Services.HEALTH,
@@ -108,7 +108,7 @@ final class QuickstartStack {
     void start(boolean useCaches) throws IOException, InterruptedException, SQLException, ProcessFailedException {
         progress.print("preparing PostgreSQL in " + data.root());
         EmbeddedStore store = EmbeddedStore.prepare(data, secrets, ports.postgres(), supervisor);
-        start(List.of(store.process()));
+        start(List.of(store.processDefinition()));
         awaitReady(List.of(EmbeddedStore.PROCESS));
         store.createDatabase();
 
@@ -124,11 +124,11 @@ final class QuickstartStack {
             if (useCaches) {
                 caches.prepare(definitions.trainingRuns());
             }
-            services = definitions.processes();
+            services = definitions.processDefinitions();
         }
         List<ProcessDefinition> nodes = layout.isMultiRegion()
                 ? List.of()
-                : SampleNodes.processes(layout.sampleNodes(), jar, data, ports, client);
+                : SampleNodes.processDefinitions(layout.sampleNodeCount(), jar, data, ports, client);
         progress.print("starting " + (services.size() + nodes.size()) + " processes");
         start(services);
         start(nodes);
@@ -197,9 +197,9 @@ final class QuickstartStack {
                 client,
                 ports,
                 new SampleCluster.Hook(
-                        RestartHookServer.url(ports.restartHook()), RestartHookServer.authorization(hookToken)),
+                        RestartHookServer.url(ports.restartHook()), RestartHookServer.authorizationHeader(hookToken)),
                 nanoClock);
-        sample.declare(layout.sampleNodes());
+        sample.declare(layout.sampleNodeCount());
         if (layout.database()) {
             database.declare();
         }
@@ -220,9 +220,9 @@ final class QuickstartStack {
         supervisor.stopAll(List.of(
                 List.of(LedgerProcess.NAME),
                 List.of(Services.GATEWAY, Services.COMBINED),
-                layout.regionNames().stream().map(Layout::gateway).toList(),
+                layout.regionNames().stream().map(Layout::gatewayName).toList(),
                 services,
-                layout.regionNames().stream().map(Layout::host).toList(),
+                layout.regionNames().stream().map(Layout::hostName).toList(),
                 SampleNodes.names(),
                 DatabaseNodes.names(),
                 List.of(EmbeddedStore.PROCESS)));
@@ -265,13 +265,13 @@ final class QuickstartStack {
             """.formatted(
                 gatewayUrl(),
                 controlUrl(),
-                authorizedCurl(),
+                authorizedCurlCommand(),
                 region,
                 RestartHookServer.regionUrl(ports.restartHook(), region, "kill", hook),
                 RestartHookServer.regionUrl(ports.restartHook(), region, "start", hook),
                 data.file("logs"),
                 data.root(),
-                layout.database() ? databaseExamples(authorizedCurl()) : "",
+                layout.database() ? databaseExamples(authorizedCurlCommand()) : "",
                 connectionHints()).stripTrailing();
     }
 
@@ -285,12 +285,12 @@ final class QuickstartStack {
                 + ports.databaseReadWrite() + " -U " + DatabaseNodes.USER + " -d postgres";
     }
 
-    private String authorizedCurl() throws IOException {
+    private String authorizedCurlCommand() throws IOException {
         return "curl -s -H 'Authorization: Bearer " + secrets.get(Secrets.ADMIN) + "' ";
     }
 
     private String singleRegionExamples() throws IOException {
-        String authorizedCurl = authorizedCurl();
+        String authorizedCurl = authorizedCurlCommand();
         String node = SampleNodes.name(1);
         String pid = supervisor.pid(node).map(String::valueOf).orElse("PID");
         String restart = RestartHookServer.url(ports.restartHook(), node, secrets.get(Secrets.RESTART_HOOK));
@@ -334,7 +334,7 @@ final class QuickstartStack {
             5. Kill the current primary. A standby takes over, and no acknowledged row is lost. Read the report:
                  kill -9 "$(head -n 1 '%4$s'/"$(%2$s%1$s/api/v1/clusters/db/primary | sed 's/.*"primary":"\\([^"]*\\)".*/\\1/')"/data/postmaster.pid)"
                  %2$s%1$s/api/v1/failovers
-            """.formatted(controlUrl(), authorizedCurl, data.log(LedgerProcess.NAME), data.root());
+            """.formatted(controlUrl(), authorizedCurl, data.logFile(LedgerProcess.NAME), data.root());
     }
 
     private void start(List<ProcessDefinition> definitions) throws IOException, ProcessFailedException {

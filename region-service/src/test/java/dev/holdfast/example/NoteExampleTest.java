@@ -93,7 +93,7 @@ class NoteExampleTest extends ApiTest {
 
     private void reconcileOnce() {
         ControllerOptions options = new ControllerOptions("notes", 1, Duration.ofSeconds(15), Duration.ofSeconds(5));
-        Controller<ClusterId> controller = runtime.controller(options, new NoteReconciler(store));
+        Controller<ClusterId> controller = runtime.newController(options, new NoteReconciler(store));
         controller.runOnce();
         controller.stop();
     }

@@ -46,7 +46,7 @@ final class HeadlessService {
         return URI.create(url.getScheme() + "://" + host + ":" + url.getPort() + url.getRawPath());
     }
 
-    List<URI> resolved() {
+    List<URI> resolvedUrls() {
         return resolved;
     }
 

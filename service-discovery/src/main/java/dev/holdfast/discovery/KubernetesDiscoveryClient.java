@@ -50,13 +50,13 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
         Map<String, HeadlessService> services = new HashMap<>();
         configured.forEach((key, urls) -> services.put(key, new HeadlessService(key, urls)));
         KubernetesDiscoveryClient client = new KubernetesDiscoveryClient(services);
-        services.values().forEach(service -> client.repeat(DNS_INTERVAL, () -> client.refreshDns(service)));
-        client.repeat(INITIALIZATION_RETRY_INTERVAL, () -> client.ensureWatch(namespace));
+        services.values().forEach(service -> client.scheduleRepeating(DNS_INTERVAL, () -> client.refreshDns(service)));
+        client.scheduleRepeating(INITIALIZATION_RETRY_INTERVAL, () -> client.ensureWatch(namespace));
         return client;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // Failures are logged, and close() cancels the task.
-    private void repeat(Duration interval, Runnable task) {
+    private void scheduleRepeating(Duration interval, Runnable task) {
         Runnable logged = () -> {
             try {
                 task.run();
@@ -94,7 +94,7 @@ final class KubernetesDiscoveryClient implements DiscoveryClient, AutoCloseable 
             return List.of();
         }
         // DNS results are read first: they are cleared only after the watch has synced, so one source is always filled.
-        Set<URI> urls = new TreeSet<>(service.resolved());
+        Set<URI> urls = new TreeSet<>(service.resolvedUrls());
         EndpointsWatch current = watch;
         if (current != null) {
             current.addresses(service.name()).forEach(address -> urls.add(service.podUrl(address)));

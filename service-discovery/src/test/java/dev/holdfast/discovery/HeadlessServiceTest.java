@@ -30,7 +30,7 @@ class HeadlessServiceTest {
         service.resolve(host -> {
             throw new UnknownHostException(host);
         });
-        assertThat(service.resolved())
+        assertThat(service.resolvedUrls())
                 .map(URI::toString)
                 .containsExactly("http://10.0.0.1:9101", "http://[fd00:0:0:0:0:0:0:2]:9101");
     }

@@ -96,7 +96,7 @@ public record ClusterDeclaration(
         return isPostgres || hasWebhook ? Redundancy.ACTIVE_PASSIVE : Redundancy.ACTIVE_ACTIVE;
     }
 
-    public ClusterSettings settings() {
+    public ClusterSettings toSettings() {
         return new ClusterSettings(
                 redundancy,
                 routes,
@@ -123,11 +123,11 @@ public record ClusterDeclaration(
     }
 
     /** Returns the failover policy; empty if the cluster has no primary. */
-    public Optional<FailoverPolicy> failover() {
+    public Optional<FailoverPolicy> failoverPolicy() {
         return postgresql
                 .map(PostgresSettings::failover)
                 .or(() -> webhook.filter(any -> redundancy == Redundancy.ACTIVE_PASSIVE)
-                        .map(WebhookSettings::failover));
+                        .map(WebhookSettings::toFailoverPolicy));
     }
 
     public ClusterDeclaration withDrivers(

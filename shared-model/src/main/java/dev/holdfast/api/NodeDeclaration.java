@@ -55,7 +55,7 @@ public record NodeDeclaration(
         tier = requireNonNullElse(tier, 0);
     }
 
-    public FailoverTraits failover() {
+    public FailoverTraits toFailoverTraits() {
         return new FailoverTraits(agent, priority, nofailover, spare, tier);
     }
 }

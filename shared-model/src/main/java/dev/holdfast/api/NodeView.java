@@ -68,7 +68,7 @@ public record NodeView(
         ClusterSettings settings = cluster.cluster().settings();
         Optional<NodeHealth> health = cluster.healthOf(node.id());
         NodePhase phase = node.phase(settings, health);
-        Optional<FailoverTraits> failover = settings.failover().map(any -> node.failover());
+        Optional<FailoverTraits> failover = settings.failoverPolicy().map(any -> node.failover());
         return new NodeView(
                 node.id(),
                 node.cluster(),

@@ -21,13 +21,13 @@ public record ServiceAddresses(
         @DefaultValue("http://127.0.0.1:9000") List<URI> gateways) {
 
     public ServiceAddresses {
-        region = validated("region", region);
-        health = validated("health", health);
-        failover = validated("failover", failover);
-        gateways = validated("gateways", gateways);
+        region = requireHttpUrls("region", region);
+        health = requireHttpUrls("health", health);
+        failover = requireHttpUrls("failover", failover);
+        gateways = requireHttpUrls("gateways", gateways);
     }
 
-    private static List<URI> validated(String name, List<URI> addresses) {
+    private static List<URI> requireHttpUrls(String name, List<URI> addresses) {
         for (URI address : addresses) {
             boolean http = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
             if (!http || address.getHost() == null) {

@@ -51,12 +51,12 @@ public final class HttpClients {
     }
 
     /** Returns a client that sends no credentials and can be used for any server. */
-    public RestClient unauthenticated(Duration timeout) {
+    public RestClient unauthenticatedClient(Duration timeout) {
         return withTimeout(timeout).build();
     }
 
     /** Returns a client for the HTTP interface of the service at {@code address}. */
-    public <T> T service(Class<T> api, URI address, Duration timeout) {
+    public <T> T newClient(Class<T> api, URI address, Duration timeout) {
         RestClient.Builder service =
                 withTimeout(timeout).baseUrl(address.toString()).requestInterceptor(CallHeaders.interceptor());
         serviceToken.ifPresent(
@@ -67,13 +67,13 @@ public final class HttpClients {
     }
 
     /** Returns a client for all replicas of one service. */
-    public <T> ServiceReplicas<T> replicas(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
-        return new ServiceReplicas<>(byAddress(api, addresses, timeout));
+    public <T> ServiceReplicas<T> replicatedClient(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+        return new ServiceReplicas<>(clientsByAddress(api, addresses, timeout));
     }
 
     /** Returns a thread-safe supplier of immutable snapshots: one client per current address, keyed by base URL. */
-    public <T> Supplier<Map<String, T>> byAddress(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
-        return new ClientCache<>(addresses, address -> service(api, address, timeout));
+    public <T> Supplier<Map<String, T>> clientsByAddress(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+        return new ClientCache<>(addresses, address -> newClient(api, address, timeout));
     }
 
     /** A gateway or agent could replay the token that it receives, so that token is valid only for its own API. */

@@ -52,7 +52,7 @@ public final class ReplicaSelector<K> {
         List<K> avoided = new ArrayList<>();
         for (K replica : remaining) {
             // Only the first replica is certain to be called, so only it may take the permit for a trial call.
-            CircuitBreaker breaker = breaker(replica);
+            CircuitBreaker breaker = circuitBreakerFor(replica);
             boolean permitted = order.isEmpty()
                     ? breaker.tryAcquirePermission()
                     : breaker.getState() == CircuitBreaker.State.CLOSED;
@@ -63,20 +63,20 @@ public final class ReplicaSelector<K> {
     }
 
     public void recordFailure(K replica, Throwable failure) {
-        breaker(replica).onError(0, TimeUnit.NANOSECONDS, failure);
+        circuitBreakerFor(replica).onError(0, TimeUnit.NANOSECONDS, failure);
     }
 
     /** Closes the breaker, even if the replica was called only as a last resort. */
     public void recordResponse(K replica) {
-        breaker(replica).reset();
+        circuitBreakerFor(replica).reset();
     }
 
     /** Records an attempt that ended without showing whether the replica is available. */
     public void recordCancellation(K replica) {
-        breaker(replica).releasePermission();
+        circuitBreakerFor(replica).releasePermission();
     }
 
-    private CircuitBreaker breaker(K replica) {
+    private CircuitBreaker circuitBreakerFor(K replica) {
         return breakers.computeIfAbsent(replica, address -> CircuitBreaker.of(address.toString(), config));
     }
 }

@@ -76,7 +76,7 @@ public final class StandaloneGateway implements AutoCloseable {
         Secrets secrets =
                 Secrets.open(data.file("secrets.json"), () -> UUID.randomUUID().toString());
         EmbeddedStore postgres = EmbeddedStore.prepare(data, secrets, FreePort.find(), supervisor);
-        supervisor.start(postgres.process());
+        supervisor.start(postgres.processDefinition());
         supervisor.awaitReady(EmbeddedStore.PROCESS, START_TIMEOUT);
         postgres.createDatabase();
         StandaloneGateway gateway = new StandaloneGateway(data, supervisor, postgres.environment(), List.of(options));
@@ -157,7 +157,7 @@ public final class StandaloneGateway implements AutoCloseable {
     }
 
     public Path logFile() {
-        return data.log(Services.GATEWAY);
+        return data.logFile(Services.GATEWAY);
     }
 
     /** Returns the file that the gateway routes from until it has read the routing feed. */

@@ -65,7 +65,7 @@ final class Fleet implements AutoCloseable {
     /** Starts the store and the services, and declares the region. */
     void start() throws Exception {
         EmbeddedStore postgres = EmbeddedStore.prepare(data, secrets, storePort, supervisor);
-        supervisor.start(postgres.process());
+        supervisor.start(postgres.processDefinition());
         supervisor.awaitReady(EmbeddedStore.PROCESS, TIMEOUT);
         postgres.createDatabase();
         store = postgres.environment();
@@ -102,7 +102,7 @@ final class Fleet implements AutoCloseable {
                 url(service).getPort(),
                 command,
                 environment,
-                data.log(service),
+                data.logFile(service),
                 ReadinessProbe.httpGet(client, url(service).resolve("/actuator/health/readiness")),
                 false,
                 "KILL",

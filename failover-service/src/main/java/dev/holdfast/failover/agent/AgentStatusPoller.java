@@ -68,7 +68,7 @@ public final class AgentStatusPoller implements AutoCloseable {
          * Refines the timestamp with the agent's own clock. A report can be newer than its request, for example after a
          * slow command.
          */
-        ReceivedReport adjustedAfter(ReceivedReport earlier) {
+        ReceivedReport adjustAgainstEarlier(ReceivedReport earlier) {
             if (!report.instance().equals(earlier.report.instance())) {
                 return this;
             }
@@ -189,7 +189,7 @@ public final class AgentStatusPoller implements AutoCloseable {
         ReceivedReport[] before = new ReceivedReport[1];
         ReceivedReport newest = latestReports.compute(report.node(), (node, known) -> {
             before[0] = known;
-            return known == null ? received : received.isNewerThan(known) ? received.adjustedAfter(known) : known;
+            return known == null ? received : received.isNewerThan(known) ? received.adjustAgainstEarlier(known) : known;
         });
         if (before[0] == null || isSignificantChange(before[0].report(), newest.report())) {
             onChange.run();

@@ -203,7 +203,7 @@ class OperationStartController {
             var operation = commands.start(change, target.apply(change), spec, caller);
             return write.dryRun()
                     ? ResponseEntity.ok(OperationPlanView.of(operation))
-                    : OperationsController.accepted(OperationView.of(operation));
+                    : OperationsController.acceptedResponse(OperationView.of(operation));
         });
     }
 }

@@ -63,7 +63,7 @@ class OperationsController {
             @RequestParam Optional<OperationState> state,
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @Parameter(description = "Cursor from `next` of the previous page.") @RequestParam Optional<String> after) {
-        Optional<Revision> before = after.map(OperationsController::revision);
+        Optional<Revision> before = after.map(OperationsController::parseRevision);
         List<OperationView> found = store.read(view -> view.operations(cluster, state, before, limit + 1)).stream()
                 .map(OperationView::of)
                 .toList();
@@ -119,19 +119,19 @@ class OperationsController {
                             "operation " + id,
                             Optional.of(Operations.require(change, id).version()));
             OperationView view = OperationView.of(command.apply(change));
-            return request.dryRun() ? ResponseEntity.ok(view) : accepted(view);
+            return request.dryRun() ? ResponseEntity.ok(view) : acceptedResponse(view);
         });
     }
 
     /** Returns 202 with the operation and its location. */
-    static ResponseEntity<OperationView> accepted(OperationView operation) {
+    static ResponseEntity<OperationView> acceptedResponse(OperationView operation) {
         return ResponseEntity.accepted()
                 .location(URI.create("/api/v1/operations/" + operation.id()))
                 .eTag(VersionTag.of(operation.version()))
                 .body(operation);
     }
 
-    private static Revision revision(String after) {
+    private static Revision parseRevision(String after) {
         try {
             return new Revision(Long.parseLong(after));
         } catch (IllegalArgumentException e) {

@@ -76,10 +76,10 @@ record DnsSettings(
      * @throws IllegalArgumentException if the secret or key name is invalid
      */
     Optional<DnsClient> toServer() {
-        return server.map(host -> new DnsClient(host, port, key(), timeout));
+        return server.map(host -> new DnsClient(host, port, toTsigKey(), timeout));
     }
 
-    private TSIG key() {
+    private TSIG toTsigKey() {
         String name = keyName.orElseThrow();
         try {
             return new TSIG(algorithm.tsigName(), Name.fromString(name, Name.root), decodeSecret());

@@ -51,14 +51,14 @@ class FailoverConfiguration {
             public AgentApi clientFor(Endpoint address, Duration timeout) {
                 return agents.computeIfAbsent(
                         new Key(address, timeout),
-                        _ -> clients.service(AgentApi.class, URI.create("http://" + address), timeout));
+                        _ -> clients.newClient(AgentApi.class, URI.create("http://" + address), timeout));
             }
         };
     }
 
     @Bean
     HookClientFactory hookCalls(RestClient.Builder builder, FailoverSettings settings) {
-        return new HttpClients(builder, settings.connectTimeout(), Optional.empty())::unauthenticated;
+        return new HttpClients(builder, settings.connectTimeout(), Optional.empty())::unauthenticatedClient;
     }
 
     /** Uses one virtual thread per in-flight command. The total number of nodes bounds the thread count. */

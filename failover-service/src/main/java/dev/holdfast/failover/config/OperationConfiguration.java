@@ -53,15 +53,15 @@ class OperationConfiguration {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
         return new ActionExecutor(
                 new ActionExecutor.Clients(
-                        new AdminStateClient(clients.replicas(
+                        new AdminStateClient(clients.replicatedClient(
                                 NodesApi.class, services.addresses(ServiceId.REGION), settings.callTimeout())),
-                        new NodeProbeClient(checkTimeout -> clients.replicas(
+                        new NodeProbeClient(checkTimeout -> clients.replicatedClient(
                                 NodeProbeApi.class,
                                 services.addresses(ServiceId.HEALTH),
                                 checkTimeout.plus(settings.callTimeout()))),
-                        clients.byAddress(
+                        clients.clientsByAddress(
                                 GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
-                        new RestartHookClient(clients::unauthenticated),
+                        new RestartHookClient(clients::unauthenticatedClient),
                         failoverCommands::submit),
                 settings.timings(),
                 operationCalls,
@@ -79,8 +79,8 @@ class OperationConfiguration {
                 runtime,
                 () -> replica.state().revision(),
                 new OperationEngine.Options("failover-service", settings.tickInterval(), settings.resumeGrace()),
-                actions.handlers(settings.limits()));
-        Controller<OperationId> controller = runtime.controller(
+                actions.handlers(settings.toTimeouts()));
+        Controller<OperationId> controller = runtime.newController(
                 new ControllerOptions("operations", 2, settings.leaseTimeToLive(), settings.retryDelay()), engine);
         replica.onChange(_ -> controller.wakeAll());
         return controller;

@@ -69,7 +69,7 @@ public record OperationSettings(
         }
     }
 
-    OperationTimeouts limits() {
+    OperationTimeouts toTimeouts() {
         return new OperationTimeouts(commandTimeout, peersTimeout, restartTimeout, confirmationTimeout, healthyTimeout);
     }
 

@@ -48,24 +48,24 @@ class PublicationConfiguration {
             return Stream.concat(
                             publish
                                     .flatMap(Publication::dns)
-                                    .map(declared -> dns(cluster, declared, dnsClient, replica))
+                                    .map(declared -> dnsProvider(cluster, declared, dnsClient, replica))
                                     .stream(),
                             publish
                                     .flatMap(Publication::kubernetes)
-                                    .map(declared -> kubernetes(cluster, declared, client))
+                                    .map(declared -> kubernetesProvider(cluster, declared, client))
                                     .stream())
                     .toList();
         };
     }
 
-    private static EndpointProvider dns(
+    private static EndpointProvider dnsProvider(
             ClusterId cluster, Publication.Dns declared, Optional<DnsClient> client, ClusterStateReplica replica) {
         return client.<EndpointProvider>map(known -> new DnsEndpointProvider(cluster, declared, known, replica::state))
                 .orElseGet(() -> new UnconfiguredEndpointProvider(
                         "DNS zone " + declared.zone(), "dns", "holdfast.failover.dns.server"));
     }
 
-    private static EndpointProvider kubernetes(
+    private static EndpointProvider kubernetesProvider(
             ClusterId cluster, Publication.Kubernetes declared, Optional<LazyKubernetesClient> client) {
         return client.<EndpointProvider>map(known -> new KubernetesEndpointProvider(cluster, declared, known))
                 .orElseGet(() -> new UnconfiguredEndpointProvider(

@@ -97,7 +97,7 @@ public final class ConsistencyChecker implements AutoCloseable {
     }
 
     /** Returns an undecided result for each check, for use when no standby follows the primary. */
-    public static List<ConsistencyCheckResult> withoutStandby(FailoverPolicy.Verification declared) {
+    public static List<ConsistencyCheckResult> noStandbyResults(FailoverPolicy.Verification declared) {
         return declared.checks().stream()
                 .map(check -> ConsistencyCheckResult.withoutComparison(
                         check.name(),
@@ -121,25 +121,25 @@ public final class ConsistencyChecker implements AutoCloseable {
             ConsistencyCheck check, Duration timeout, CheckTarget primary, CheckTarget standby) {
         CheckResponse before = runCheck(check, timeout, primary, Optional.empty());
         if (before.result().isEmpty()) {
-            return failed(check, primary, standby, before);
+            return failedResult(check, primary, standby, before);
         }
         CheckResponse standbyResponse = runCheck(check, timeout, standby, before.position());
         if (standbyResponse.result().isEmpty()) {
-            return failed(check, standby, standby, standbyResponse);
+            return failedResult(check, standby, standby, standbyResponse);
         }
         if (standbyResponse.result().equals(before.result())) {
-            return result(check, Outcome.SAME, standby, before, standbyResponse, Optional.empty());
+            return comparisonResult(check, Outcome.SAME, standby, before, standbyResponse, Optional.empty());
         }
         CheckResponse after = runCheck(check, timeout, primary, Optional.empty());
         if (after.result().isEmpty()) {
-            return failed(check, primary, standby, after);
+            return failedResult(check, primary, standby, after);
         }
         if (after.result().equals(standbyResponse.result())) {
-            return result(check, Outcome.SAME, standby, after, standbyResponse, Optional.empty());
+            return comparisonResult(check, Outcome.SAME, standby, after, standbyResponse, Optional.empty());
         }
         return after.result().equals(before.result())
-                ? result(check, Outcome.DIFFERENT, standby, after, standbyResponse, Optional.empty())
-                : result(
+                ? comparisonResult(check, Outcome.DIFFERENT, standby, after, standbyResponse, Optional.empty())
+                : comparisonResult(
                         check,
                         Outcome.UNDECIDED,
                         standby,
@@ -148,7 +148,7 @@ public final class ConsistencyChecker implements AutoCloseable {
                         Optional.of("concurrent writes changed the result on every attempt"));
     }
 
-    private static ConsistencyCheckResult result(
+    private static ConsistencyCheckResult comparisonResult(
             ConsistencyCheck check,
             Outcome outcome,
             CheckTarget standby,
@@ -159,7 +159,7 @@ public final class ConsistencyChecker implements AutoCloseable {
                 check.name(), outcome, Optional.of(standby.node()), onPrimary.result(), onStandby.result(), detail);
     }
 
-    private static ConsistencyCheckResult failed(
+    private static ConsistencyCheckResult failedResult(
             ConsistencyCheck check, CheckTarget target, CheckTarget standby, CheckResponse response) {
         return new ConsistencyCheckResult(
                 check.name(),

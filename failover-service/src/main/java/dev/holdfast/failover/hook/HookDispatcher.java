@@ -97,14 +97,14 @@ public final class HookDispatcher implements AutoCloseable {
 
     private void start(HookRun run, Optional<FailoverHook> hook) {
         if (hook.isEmpty()) {
-            finish(new HookResult(run, false, 0, Duration.ZERO, "the hook is not declared any longer"));
+            recordResult(new HookResult(run, false, 0, Duration.ZERO, "the hook is not declared any longer"));
             return;
         }
         executor.execute(() -> callWithRetries(run, hook.get()));
     }
 
     private void callWithRetries(HookRun run, FailoverHook hook) {
-        HookRequest request = new HookRequest(hook.url(), hook.authorization(), run.key(), document(run));
+        HookRequest request = new HookRequest(hook.url(), hook.authorization(), run.key(), requestBody(run));
         long startedAt = nanoClock.getAsLong();
         int attempts = 0;
         HookRequest.Result response;
@@ -116,17 +116,17 @@ public final class HookDispatcher implements AutoCloseable {
             response = request.send(clients, remainingTimeout(hook, startedAt));
             delay = Duration.ofMillis(retry.onResult(response));
         } while (delay.isPositive()
-                && since(startedAt).plus(delay).compareTo(hook.timeout()) < 0
+                && elapsedSince(startedAt).plus(delay).compareTo(hook.timeout()) < 0
                 && !isClosedAfter(delay));
-        finish(new HookResult(run, response.succeeded(), attempts, since(startedAt), response.detail()));
+        recordResult(new HookResult(run, response.succeeded(), attempts, elapsedSince(startedAt), response.detail()));
     }
 
     private Duration remainingTimeout(FailoverHook hook, long startedAt) {
-        Duration remaining = hook.timeout().minus(since(startedAt));
+        Duration remaining = hook.timeout().minus(elapsedSince(startedAt));
         return remaining.compareTo(MIN_REQUEST_TIMEOUT) < 0 ? MIN_REQUEST_TIMEOUT : remaining;
     }
 
-    private Duration since(long instant) {
+    private Duration elapsedSince(long instant) {
         return Duration.ofNanos(nanoClock.getAsLong() - instant);
     }
 
@@ -139,12 +139,12 @@ public final class HookDispatcher implements AutoCloseable {
         }
     }
 
-    private void finish(HookResult result) {
+    private void recordResult(HookResult result) {
         results.put(result.run().key(), result);
         onFinished.run();
     }
 
-    private Map<String, Object> document(HookRun run) {
+    private Map<String, Object> requestBody(HookRun run) {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("id", run.failover());
         document.put("hook", run.hook());

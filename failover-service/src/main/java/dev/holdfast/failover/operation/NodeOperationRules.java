@@ -54,7 +54,7 @@ public final class NodeOperationRules implements OperationRules<Action> {
 
     @Override
     public String describeSuccess() {
-        return OperationMessages.succeeded(this);
+        return OperationMessages.describeSuccess(this);
     }
 
     @Override

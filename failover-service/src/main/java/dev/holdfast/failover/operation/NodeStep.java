@@ -228,7 +228,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
                 && clusterSnapshot()
                         .cluster()
                         .settings()
-                        .failover()
+                        .failoverPolicy()
                         .map(policy -> policy.timing().fence())
                         .flatMap(fence -> replicationStatus()
                                 .record()
@@ -239,7 +239,7 @@ record NodeStep(NodeOperationRules rules, OperationStep step, StepKind kind) imp
 
     /** Returns the server restart that this operation requested, or empty if it has not requested one. */
     Optional<MaintenanceTasks.Restart> restart() {
-        return replicationStatus().restart(nodeId(), operation().id());
+        return replicationStatus().findRestart(nodeId(), operation().id());
     }
 
     boolean isRestartInState(MaintenanceTasks.Restart.State state) {

@@ -109,7 +109,7 @@ final class OperationMessages {
                                         .checksOf(id)
                                         .lastFailure()
                                         .orElse("none recorded"));
-            case AWAIT_TRAFFIC -> noTraffic(context, timeout);
+            case AWAIT_TRAFFIC -> describeNoTraffic(context, timeout);
             case AWAIT_STANDBYS ->
                 "PostgreSQL on %s could not be stopped safely within %s and was left unchanged: %s."
                         .formatted(id, timeout, context.replicationStatus().describe());
@@ -186,7 +186,7 @@ final class OperationMessages {
         return "After %s, %s: %s.".formatted(timeout, remaining, gatewayDetails);
     }
 
-    private static String noTraffic(NodeStep context, String timeout) {
+    private static String describeNoTraffic(NodeStep context, String timeout) {
         Optional<NodeHealth> health = context.clusterSnapshot().healthOf(context.nodeId());
         return "%s is not receiving traffic after %s: its phase is %s and its health is %s."
                 .formatted(
@@ -204,7 +204,7 @@ final class OperationMessages {
                                 .orElse("not determined yet"));
     }
 
-    static String succeeded(NodeOperationRules rules) {
+    static String describeSuccess(NodeOperationRules rules) {
         List<OperationStep> steps = rules.graph().steps();
         if (rules.type() != OperationType.ROLLING_RESTART) {
             return steps.isEmpty()

@@ -66,16 +66,16 @@ public record OperationObservations(
 
         public static final CheckHistory NONE = new CheckHistory(0, Optional.empty(), Optional.empty());
 
-        public CheckHistory succeeded(Instant requestedAt) {
+        public CheckHistory withSuccess(Instant requestedAt) {
             return new CheckHistory(successes + 1, Optional.of(firstRequestedAt.orElse(requestedAt)), lastFailure);
         }
 
         /** Records a check that could not be performed, which does not reset the success count. */
-        public CheckHistory notPerformed(String reason) {
+        public CheckHistory withSkippedCheck(String reason) {
             return new CheckHistory(successes, firstRequestedAt, Optional.of(reason));
         }
 
-        public CheckHistory failed(String reason) {
+        public CheckHistory withFailure(String reason) {
             return new CheckHistory(0, Optional.empty(), Optional.of(reason));
         }
     }
@@ -83,19 +83,19 @@ public record OperationObservations(
     public OperationObservations withGateway(NodeId node, String gateway, GatewayResult result) {
         Map<String, GatewayResult> results = new HashMap<>(gateways.getOrDefault(node, Map.of()));
         results.put(gateway, result);
-        return new OperationObservations(put(gateways, node, Map.copyOf(results)), restarts, checks, failedCommands);
+        return new OperationObservations(copyWithEntry(gateways, node, Map.copyOf(results)), restarts, checks, failedCommands);
     }
 
     public OperationObservations withRestart(NodeId node, RestartResult result) {
-        return new OperationObservations(gateways, put(restarts, node, result), checks, failedCommands);
+        return new OperationObservations(gateways, copyWithEntry(restarts, node, result), checks, failedCommands);
     }
 
     public OperationObservations withChecks(NodeId node, CheckHistory latest) {
-        return new OperationObservations(gateways, restarts, put(checks, node, latest), failedCommands);
+        return new OperationObservations(gateways, restarts, copyWithEntry(checks, node, latest), failedCommands);
     }
 
     public OperationObservations withFailedCommand(NodeId node, String reason) {
-        return new OperationObservations(gateways, restarts, checks, put(failedCommands, node, reason));
+        return new OperationObservations(gateways, restarts, checks, copyWithEntry(failedCommands, node, reason));
     }
 
     public OperationObservations withoutFailedCommand(NodeId node) {
@@ -108,7 +108,7 @@ public record OperationObservations(
         return checks.getOrDefault(node, CheckHistory.NONE);
     }
 
-    private static <V> Map<NodeId, V> put(Map<NodeId, V> map, NodeId node, V value) {
+    private static <V> Map<NodeId, V> copyWithEntry(Map<NodeId, V> map, NodeId node, V value) {
         Map<NodeId, V> copy = new HashMap<>(map);
         copy.put(node, value);
         return copy;

@@ -40,7 +40,7 @@ final class PostgresRestartPlanner {
                     "%s has no primary yet; see GET /api/v1/clusters/%s/explain for the reason."
                             .formatted(cluster, cluster));
         }
-        List<Node> nodes = nodes(spec, clusterSnapshot).stream()
+        List<Node> nodes = nodesToRestart(spec, clusterSnapshot).stream()
                 .sorted(Comparator.comparing(node -> replicationStatus.isPrimary(node.id())))
                 .toList();
         if (nodes.isEmpty()) {
@@ -73,7 +73,7 @@ final class PostgresRestartPlanner {
         return new Ready(steps);
     }
 
-    private static List<Node> nodes(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
+    private static List<Node> nodesToRestart(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
         return spec.type() == OperationType.ROLLING_RESTART
                 ? RestartOrder.of(clusterSnapshot, Set.copyOf(spec.parameters().nodes()))
                 : clusterSnapshot.nodes().stream()

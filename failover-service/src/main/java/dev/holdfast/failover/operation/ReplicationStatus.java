@@ -43,7 +43,7 @@ record ReplicationStatus(Optional<PrimaryRecord> record) {
                 && !hasMaintenanceInProgress()
                 && (force
                         || isPrimary(node)
-                        || otherSyncStandbys(node) >= guaranteed().required());
+                        || otherSyncStandbys(node) >= guaranteedQuorum().required());
     }
 
     private boolean hasMaintenanceInProgress() {
@@ -53,12 +53,12 @@ record ReplicationStatus(Optional<PrimaryRecord> record) {
                 .isPresent();
     }
 
-    SyncQuorum guaranteed() {
+    SyncQuorum guaranteedQuorum() {
         return record.map(known -> known.primaryState().guaranteed()).orElse(SyncQuorum.NONE);
     }
 
     private long otherSyncStandbys(NodeId node) {
-        return guaranteed().standbys().stream()
+        return guaranteedQuorum().standbys().stream()
                 .filter(other -> !other.equals(node))
                 .count();
     }
@@ -70,8 +70,8 @@ record ReplicationStatus(Optional<PrimaryRecord> record) {
     boolean isReplicating(NodeId node) {
         return isStable()
                 && (isPrimary(node)
-                        || guaranteed().guaranteesNothing()
-                        || guaranteed().standbys().contains(node));
+                        || guaranteedQuorum().guaranteesNothing()
+                        || guaranteedQuorum().standbys().contains(node));
     }
 
     /** Returns whether the node is the primary and no role change is in progress. */
@@ -88,7 +88,7 @@ record ReplicationStatus(Optional<PrimaryRecord> record) {
     }
 
     /** Returns the node restart that the operation requested, or empty if it has not requested one. */
-    Optional<MaintenanceTasks.Restart> restart(NodeId node, OperationId operation) {
+    Optional<MaintenanceTasks.Restart> findRestart(NodeId node, OperationId operation) {
         return record.map(known -> known.maintenanceTasks().restarts().get(node))
                 .filter(restart -> restart.id().equals(operation.toString()));
     }

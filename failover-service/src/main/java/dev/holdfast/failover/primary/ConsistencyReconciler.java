@@ -74,9 +74,9 @@ final class ConsistencyReconciler implements AutoCloseable {
         if (epoch != dueEpoch) {
             return;
         }
-        List<MemberState> members = members(stored, input);
+        List<MemberState> members = memberStates(stored, input);
         boolean doneWaiting = phase == FailoverPhase.STEADY || haveAllNodesRejoined(stored, members);
-        Optional<List<ConsistencyCheckResult>> results = results(stored, input, members, doneWaiting);
+        Optional<List<ConsistencyCheckResult>> results = checkResults(stored, input, members, doneWaiting);
         if (results.isEmpty()) {
             return;
         }
@@ -119,13 +119,13 @@ final class ConsistencyReconciler implements AutoCloseable {
         return epochEvents.equals(List.of(EventType.FAILOVER_RECOVERING));
     }
 
-    private static List<MemberState> members(ClusterPrimary stored, PrimaryDecisionInput input) {
+    private static List<MemberState> memberStates(ClusterPrimary stored, PrimaryDecisionInput input) {
         NodeId primary = stored.record().primaryState().primary();
         return input.cluster().nodes().stream()
                 .map(Node::id)
                 .map(node -> MemberState.of(
                         node,
-                        input.verdict(node),
+                        input.healthVerdict(node),
                         Optional.ofNullable(input.reports().get(node))
                                 .filter(report -> report.age()
                                                 .compareTo(
@@ -140,7 +140,7 @@ final class ConsistencyReconciler implements AutoCloseable {
      *
      * @param doneWaiting whether to stop waiting for a standby
      */
-    private Optional<List<ConsistencyCheckResult>> results(
+    private Optional<List<ConsistencyCheckResult>> checkResults(
             ClusterPrimary stored, PrimaryDecisionInput input, List<MemberState> members, boolean doneWaiting) {
         FailoverPolicy.Verification declared = input.policy().verification();
         if (declared.checks().isEmpty()) {
@@ -155,7 +155,7 @@ final class ConsistencyReconciler implements AutoCloseable {
                     .findFirst()
                     .flatMap(member -> checkTarget(input, member.node()));
             if (primary.isEmpty() || standby.isEmpty()) {
-                return doneWaiting ? Optional.of(ConsistencyChecker.withoutStandby(declared)) : Optional.empty();
+                return doneWaiting ? Optional.of(ConsistencyChecker.noStandbyResults(declared)) : Optional.empty();
             }
             checker.start(epoch, declared, primary.get(), standby.get());
         }
@@ -172,7 +172,7 @@ final class ConsistencyReconciler implements AutoCloseable {
 
     private void recordFindings(ClusterPrimary stored, ConsistencyFindings findings, ReconcileContext context) {
         long epoch = stored.record().fencingToken().epoch();
-        boolean recorded = context.change(change -> {
+        boolean recorded = context.changeStore(change -> {
             boolean due = change.primary(stored.cluster())
                             .filter(current -> current.record().fencingToken().epoch() == epoch)
                             .isPresent()

@@ -81,7 +81,7 @@ public final class FailoverCommands {
         ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
-        if (clusterSnapshot.cluster().settings().failover().isEmpty()) {
+        if (clusterSnapshot.cluster().settings().failoverPolicy().isEmpty()) {
             throw new ProblemException(
                     ProblemCode.NO_PRIMARY, "Cluster " + cluster + " has no primary because it is not active-passive.");
         }
@@ -109,7 +109,7 @@ public final class FailoverCommands {
         Duration timeout = clusterSnapshot
                 .cluster()
                 .settings()
-                .failover()
+                .failoverPolicy()
                 .orElseThrow()
                 .timing()
                 .freshness()
@@ -118,7 +118,7 @@ public final class FailoverCommands {
     }
 
     /** The nodes of a webhook cluster cannot be queried, so their reports are derived from the store. */
-    private Map<NodeId, AgentReport> reports(
+    private Map<NodeId, AgentReport> agentReports(
             ClusterState.ClusterSnapshot clusterSnapshot, ClusterAgentClient.StatusResponses responses) {
         if (clusterSnapshot.cluster().settings().webhook().isEmpty()) {
             return agents.toDecisionReports(responses);
@@ -165,9 +165,9 @@ public final class FailoverCommands {
                 .apply(template.epoch().orElse(stored.record().fencingToken().epoch()));
         request.promotionTarget().ifPresent(target -> requireMember(clusterSnapshot, target));
         PrimaryDecisionInput input = PrimaryDecisionInput.of(
-                        change, clusterSnapshot, reports(clusterSnapshot, responses))
+                        change, clusterSnapshot, agentReports(clusterSnapshot, responses))
                 .withRequest(request);
-        FailoverDecision decision = decider.decide(input.snapshot(stored));
+        FailoverDecision decision = decider.decide(input.toSnapshot(stored));
         boolean isStaleRecord = decision.rejection()
                 .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD)
                 .isPresent();
@@ -182,7 +182,7 @@ public final class FailoverCommands {
         return new Outcome(
                 decision.hasChanges() ? PrimaryJournal.store(change, stored, decision, request.operator()) : stored,
                 Optional.empty(),
-                decider.warnings(input.snapshot(stored)));
+                decider.warnings(input.toSnapshot(stored)));
     }
 
     /** Replaces a stale record. The operator has confirmed that no other control plane manages the cluster. */
@@ -247,7 +247,7 @@ public final class FailoverCommands {
      *
      * @throws ProblemException if the time or the target is invalid
      */
-    static Outcome schedule(StateChange change, ClusterId cluster, SwitchoverRequest request, String caller) {
+    static Outcome scheduleSwitchover(StateChange change, ClusterId cluster, SwitchoverRequest request, String caller) {
         ClusterPrimary stored = requirePrimary(change, cluster);
         Instant at = request.at().orElseThrow();
         if (!at.isAfter(change.now()) || at.isAfter(change.now().plus(MAX_SCHEDULE_AHEAD))) {
@@ -343,7 +343,7 @@ public final class FailoverCommands {
         return Outcome.accepted(change.put(stored.withPaused(Optional.empty())));
     }
 
-    ReplicationView replication(ClusterId cluster) {
+    ReplicationView queryReplication(ClusterId cluster) {
         ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
             ClusterState.ClusterSnapshot clusterSnapshot = requirePostgresCluster(view, cluster);
@@ -380,12 +380,12 @@ public final class FailoverCommands {
         return flushed;
     }
 
-    FailoverReadiness readiness(ClusterId cluster) {
+    FailoverReadiness assessReadiness(ClusterId cluster) {
         ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
         return store.read(view -> {
             ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
-            return decider.readiness(PrimaryDecisionInput.of(view, clusterSnapshot, reports(clusterSnapshot, responses))
-                    .snapshot(requirePrimary(view, cluster)));
+            return decider.readiness(PrimaryDecisionInput.of(view, clusterSnapshot, agentReports(clusterSnapshot, responses))
+                    .toSnapshot(requirePrimary(view, cluster)));
         });
     }
 
@@ -394,7 +394,7 @@ public final class FailoverCommands {
         return store.read(view -> {
             ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
             PrimaryDecisionInput input =
-                    PrimaryDecisionInput.of(view, clusterSnapshot, reports(clusterSnapshot, responses));
+                    PrimaryDecisionInput.of(view, clusterSnapshot, agentReports(clusterSnapshot, responses));
             return clusterSnapshot
                     .primary()
                     .map(requirePrimary -> explain(
@@ -413,7 +413,7 @@ public final class FailoverCommands {
         return new ExplanationView(
                 Optional.of(primaryView),
                 requirePrimary.record().phase().description(),
-                input.verdict(requirePrimary.record().primaryState().primary()),
+                input.healthVerdict(requirePrimary.record().primaryState().primary()),
                 Stream.concat(
                                 decision.events().stream().map(event -> event.message()),
                                 describePendingHooks(requirePrimary).stream())
@@ -422,7 +422,7 @@ public final class FailoverCommands {
                         .map(Object::toString)
                         .toList(),
                 decision.blockedReason(),
-                decider.automaticFailoverRejection(input.snapshot(requirePrimary)),
+                decider.automaticFailoverRejection(input.toSnapshot(requirePrimary)),
                 responses.errors(),
                 responses.reports());
     }

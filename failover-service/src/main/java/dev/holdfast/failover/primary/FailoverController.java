@@ -87,8 +87,8 @@ class FailoverController {
         SwitchoverRequest request = body == null ? SwitchoverRequest.EMPTY : body;
         String caller = Caller.current().name();
         if (request.at().isPresent()) {
-            return requestHandler.perform(
-                    write, id, Optional.of(request), change -> FailoverCommands.schedule(change, id, request, caller));
+            return requestHandler.executeWrite(
+                    write, id, Optional.of(request), change -> FailoverCommands.scheduleSwitchover(change, id, request, caller));
         }
         return submit(
                 write,
@@ -110,7 +110,7 @@ class FailoverController {
             description = "Use `/failover/cancel` for a switchover that has started.")
     ResponseEntity<?> cancelScheduledSwitchover(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return requestHandler.perform(
+        return requestHandler.executeWrite(
                 write, id, Optional.empty(), change -> FailoverCommands.cancelScheduledSwitchover(change, id, caller));
     }
 
@@ -163,7 +163,7 @@ class FailoverController {
             description = "Running and manual failovers are not affected.")
     ResponseEntity<?> pause(@PathVariable ClusterId id, @Valid @RequestBody PauseRequest body, WriteRequest write) {
         String caller = Caller.current().name();
-        return requestHandler.perform(
+        return requestHandler.executeWrite(
                 write, id, Optional.of(body), change -> FailoverCommands.pause(change, id, caller, body.reason()));
     }
 
@@ -171,13 +171,13 @@ class FailoverController {
     @Operation(operationId = "resumeAutomaticFailover", summary = "Resume automatic failover")
     ResponseEntity<?> resume(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return requestHandler.perform(
+        return requestHandler.executeWrite(
                 write, id, Optional.empty(), change -> FailoverCommands.resume(change, id, caller));
     }
 
     private ResponseEntity<?> submit(
             WriteRequest write, ClusterId id, Optional<?> body, FailoverCommands.RequestTemplate request) {
         ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
-        return requestHandler.perform(write, id, body, change -> commands.applyRequest(change, id, responses, request));
+        return requestHandler.executeWrite(write, id, body, change -> commands.applyRequest(change, id, responses, request));
     }
 }

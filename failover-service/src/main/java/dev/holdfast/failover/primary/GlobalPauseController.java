@@ -54,7 +54,7 @@ class GlobalPauseController {
             not affected.""")
     ResponseEntity<?> pause(@Valid @RequestBody PauseRequest body, WriteRequest write) {
         String caller = Caller.current().name();
-        return perform(write, Optional.of(body), change -> {
+        return executeWrite(write, Optional.of(body), change -> {
             change.record(JournalEntry.of(
                     EventType.FAILOVER_PAUSED,
                     caller,
@@ -72,7 +72,7 @@ class GlobalPauseController {
             description = "Clusters that were paused individually stay paused.")
     ResponseEntity<?> resume(WriteRequest write) {
         String caller = Caller.current().name();
-        return perform(write, Optional.empty(), change -> {
+        return executeWrite(write, Optional.empty(), change -> {
             if (change.globalPause().isPresent()) {
                 change.record(JournalEntry.of(
                         EventType.FAILOVER_RESUMED, caller, caller + " resumed automatic failover in all clusters"));
@@ -82,7 +82,7 @@ class GlobalPauseController {
         });
     }
 
-    private ResponseEntity<?> perform(
+    private ResponseEntity<?> executeWrite(
             WriteRequest write, Optional<?> body, Function<StateChange, Optional<GlobalPause>> work) {
         return writes.execute(write, body, change -> {
             write.preconditions()

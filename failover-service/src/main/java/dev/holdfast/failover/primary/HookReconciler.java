@@ -25,7 +25,7 @@ final class HookReconciler implements AutoCloseable {
     /** Starts due hooks and stores finished ones. Store exceptions propagate, and the next call retries. */
     void reconcile(ClusterPrimary stored, FailoverPolicy policy, ReconcileContext context) {
         for (HookResult result : dueHooks.dispatch(stored.hooks().runs(), policy)) {
-            boolean recorded = context.change(change -> change.primary(stored.cluster())
+            boolean recorded = context.changeStore(change -> change.primary(stored.cluster())
                     .filter(current -> isDue(current, result.run()))
                     .map(current -> PrimaryJournal.recordHookResult(
                             change, current, result, shouldAbortSwitchover(current, policy, result)))

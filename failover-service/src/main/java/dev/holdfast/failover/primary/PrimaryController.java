@@ -47,7 +47,7 @@ class PrimaryController {
             summary = "Get replication lag",
             description = "Queries every agent of a PostgreSQL cluster.")
     ReplicationView replication(@PathVariable ClusterId id) {
-        return commands.replication(id);
+        return commands.queryReplication(id);
     }
 
     @GetMapping("/readiness")
@@ -57,7 +57,7 @@ class PrimaryController {
             description =
                     "Queries every agent and reports whether a failover would succeed now, and what could be lost.")
     FailoverReadiness readiness(@PathVariable ClusterId id) {
-        return commands.readiness(id);
+        return commands.assessReadiness(id);
     }
 
     @GetMapping("/explain")

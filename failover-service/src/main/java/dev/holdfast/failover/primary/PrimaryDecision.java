@@ -44,10 +44,10 @@ record PrimaryDecision(
         if (isRejectedByHook(stored)) {
             OperatorRequest cancel =
                     new OperatorRequest.Cancel(stored.record().fencingToken().epoch(), PrimaryJournal.SERVICE_ACTOR);
-            FailoverDecision canceled = decider.decide(input.withRequest(cancel).snapshot(stored));
+            FailoverDecision canceled = decider.decide(input.withRequest(cancel).toSnapshot(stored));
             return new PrimaryDecision(stored, canceled, Optional.empty(), Optional.empty());
         }
-        FailoverDecision withoutSwitchover = decider.decide(input.snapshot(stored));
+        FailoverDecision withoutSwitchover = decider.decide(input.toSnapshot(stored));
         Optional<ScheduledSwitchover> due =
                 stored.scheduled().filter(switchover -> !input.now().isBefore(switchover.at()));
         if (due.isEmpty()) {
@@ -58,7 +58,7 @@ record PrimaryDecision(
             return new PrimaryDecision(stored, withoutSwitchover, Optional.empty(), expired);
         }
         FailoverDecision withSwitchover = decider.decide(
-                input.withRequest(switchoverRequest(stored, due.get())).snapshot(stored));
+                input.withRequest(switchoverRequest(stored, due.get())).toSnapshot(stored));
         Optional<Rejection> rejected = pauseRejection(stored, input).or(withSwitchover::rejection);
         if (rejected.isEmpty()) {
             return new PrimaryDecision(stored, withSwitchover, due, Optional.empty());
@@ -103,7 +103,7 @@ record PrimaryDecision(
 
     /** Returns the commands to send once the decision is stored; none while hooks block them. */
     List<NodeCommand> commands(FailoverPolicy policy) {
-        HookRuns hooks = HookPlanner.dueAfter(stored, policy.hooks(), decision);
+        HookRuns hooks = HookPlanner.planRunsAfter(stored, policy.hooks(), decision);
         return HookPlanner.shouldDeferCommands(decision.record(), hooks) ? List.of() : decision.commands();
     }
 

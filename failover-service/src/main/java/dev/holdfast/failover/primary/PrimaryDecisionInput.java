@@ -117,7 +117,7 @@ record PrimaryDecisionInput(
     }
 
     FailoverPolicy policy() {
-        return cluster.cluster().settings().failover().orElseThrow();
+        return cluster.cluster().settings().failoverPolicy().orElseThrow();
     }
 
     /** Returns the members. A node that is out of service remains a standby but is not a candidate. */
@@ -132,13 +132,13 @@ record PrimaryDecisionInput(
         return node.failover().nofailover() || node.adminState() != AdminState.ENABLED;
     }
 
-    HealthStatus verdict(NodeId node) {
+    HealthStatus healthVerdict(NodeId node) {
         return cluster.healthOf(node).map(NodeHealth::status).orElse(HealthStatus.UNKNOWN);
     }
 
-    Map<NodeId, HealthStatus> verdicts() {
+    Map<NodeId, HealthStatus> healthVerdicts() {
         Map<NodeId, HealthStatus> verdicts = new HashMap<>();
-        cluster.nodes().forEach(node -> verdicts.put(node.id(), verdict(node.id())));
+        cluster.nodes().forEach(node -> verdicts.put(node.id(), healthVerdict(node.id())));
         return verdicts;
     }
 
@@ -147,13 +147,13 @@ record PrimaryDecisionInput(
         Optional<WebhookSettings> service = cluster.cluster().settings().webhook();
         return service.isPresent()
                 ? BootstrapDecision.decideForWebhookCluster(
-                        now, cluster.cluster().version(), service.get().primary(), members(), verdicts())
-                : BootstrapDecision.decide(now, policy(), members(), reports, verdicts());
+                        now, cluster.cluster().version(), service.get().primary(), members(), healthVerdicts())
+                : BootstrapDecision.decide(now, policy(), members(), reports, healthVerdicts());
     }
 
     /** Decides which node to adopt as the primary when the stored record is stale. */
     BootstrapDecision decideAdoption() {
-        return BootstrapDecision.decideAdoption(now, policy(), members(), reports, verdicts());
+        return BootstrapDecision.decideAdoption(now, policy(), members(), reports, healthVerdicts());
     }
 
     /** Returns the cluster's own pause, or else the global pause. */
@@ -161,14 +161,14 @@ record PrimaryDecisionInput(
         return requirePrimary.paused().or(() -> globalPause);
     }
 
-    FailoverSnapshot snapshot(ClusterPrimary requirePrimary) {
+    FailoverSnapshot toSnapshot(ClusterPrimary requirePrimary) {
         return new FailoverSnapshot(
                 now,
                 policy(),
                 requirePrimary.record(),
                 members(),
                 reports,
-                verdict(requirePrimary.record().primaryState().primary()),
+                healthVerdict(requirePrimary.record().primaryState().primary()),
                 effectivePause(requirePrimary).isPresent(),
                 verification,
                 request,

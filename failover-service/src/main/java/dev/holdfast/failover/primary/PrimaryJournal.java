@@ -48,10 +48,10 @@ final class PrimaryJournal {
                     Map.of());
         }
         List<FailoverHook> hooks = change.cluster(stored.cluster())
-                .flatMap(cluster -> cluster.settings().failover())
+                .flatMap(cluster -> cluster.settings().failoverPolicy())
                 .map(FailoverPolicy::hooks)
                 .orElse(List.of());
-        return change.put(stored.with(decision.record()).withHooks(HookPlanner.dueAfter(stored, hooks, decision)));
+        return change.put(stored.with(decision.record()).withHooks(HookPlanner.planRunsAfter(stored, hooks, decision)));
     }
 
     /**

@@ -71,7 +71,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
             FailoverClients clients,
             PrimaryTimings timings,
             FailoverMetrics metrics) {
-        Controller<ClusterId> controller = runtime.controller(
+        Controller<ClusterId> controller = runtime.newController(
                 timings.controllerOptions("primary", WORKERS),
                 new PrimaryReconciler(runtime, replica, clients, timings, metrics));
         replica.onClusterChange(controller::wake);
@@ -82,7 +82,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     public Set<ClusterId> keys() {
         return replica.state().clusters().values().stream()
                 .map(ClusterState.ClusterSnapshot::cluster)
-                .filter(cluster -> cluster.settings().failover().isPresent())
+                .filter(cluster -> cluster.settings().failoverPolicy().isPresent())
                 .map(Cluster::id)
                 .collect(Collectors.toSet());
     }
@@ -105,7 +105,7 @@ public final class PrimaryReconciler implements Reconciler<ClusterId> {
     public Duration reconcile(ClusterId id, ReconcileContext context) {
         ClusterState state = replica.state();
         ClusterState.ClusterSnapshot snapshot = state.clusters().get(id);
-        if (snapshot == null || snapshot.cluster().settings().failover().isEmpty()) {
+        if (snapshot == null || snapshot.cluster().settings().failoverPolicy().isEmpty()) {
             release(id);
             return timings.tickInterval();
         }

@@ -36,7 +36,7 @@ final class PrimaryRequestHandler {
      *
      * @param body the parsed request body; empty if the request has none
      */
-    ResponseEntity<?> perform(
+    ResponseEntity<?> executeWrite(
             WriteRequest write,
             ClusterId cluster,
             Optional<?> body,

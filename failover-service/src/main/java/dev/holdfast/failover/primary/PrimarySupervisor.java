@@ -171,7 +171,7 @@ final class PrimarySupervisor implements AutoCloseable {
 
     /** Decides again inside a transaction and stores the decision. Returns empty if the cluster was deleted. */
     private Optional<PrimaryDecision> commit(ReconcileContext context) {
-        Optional<Commit> commit = context.change(change -> readSnapshot(change)
+        Optional<Commit> commit = context.changeStore(change -> readSnapshot(change)
                 .flatMap(newest -> newest.primary().map(current -> {
                     PrimaryDecisionInput input = readInput(change, newest);
                     PrimaryDecision decision = decide(current, input);
@@ -211,7 +211,7 @@ final class PrimarySupervisor implements AutoCloseable {
                                                     report.getValue().position().flushed())),
                             stored.record().primaryState().primary()));
         }
-        FailoverReadiness readiness = decider.readiness(input.snapshot(stored));
+        FailoverReadiness readiness = decider.readiness(input.toSnapshot(stored));
         metrics.updateReadiness(cluster, readiness);
         readinessJournal.update(readiness, input.now(), context);
     }
@@ -277,7 +277,7 @@ final class PrimarySupervisor implements AutoCloseable {
             case BootstrapDecision.Start ignored ->
                 dispatch(bootstrapDecision.command().stream().toList(), context);
             case BootstrapDecision.Adopt ignored ->
-                context.change(change -> {
+                context.changeStore(change -> {
                     Optional<ClusterState.ClusterSnapshot> newest = readSnapshot(change);
                     if (newest.isPresent()
                             && change.primary(cluster).isEmpty()

@@ -59,8 +59,8 @@ final class ReadinessJournal {
     }
 
     private void record(FailoverReadiness readiness, String conditions, ReconcileContext context) {
-        if (!store.read(this::lastJournaled).equals(conditions)) {
-            context.change(change -> change.record(
+        if (!store.read(this::lastJournaledConditions).equals(conditions)) {
+            context.changeStore(change -> change.record(
                     JournalEntry.of(EventType.READINESS_CHANGED, PrimaryJournal.SERVICE_ACTOR, message(readiness))
                             .about(cluster)
                             .with(Map.of(
@@ -74,7 +74,7 @@ final class ReadinessJournal {
         journaled = true;
     }
 
-    private String lastJournaled(StateView view) {
+    private String lastJournaledConditions(StateView view) {
         JournalFilter all = JournalFilter.ALL;
         JournalFilter filter = new JournalFilter(
                 Set.of(EventType.READINESS_CHANGED),

@@ -61,7 +61,7 @@ class ReinitializeController {
         ReinitializeRequest request = body == null ? ReinitializeRequest.EMPTY : body;
         String caller = Caller.current().name();
         ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
-        return requestHandler.perform(write, id, Optional.of(request), change -> {
+        return requestHandler.executeWrite(write, id, Optional.of(request), change -> {
             FailoverCommands.requirePostgresNode(change, id, node);
             return commands.applyRequest(
                     change,

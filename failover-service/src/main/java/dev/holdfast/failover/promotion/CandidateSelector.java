@@ -35,7 +35,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
     static final long MAX_BACKLOG_BYTES = 64L << 20;
 
     Optional<NodeId> provenCandidate() {
-        return rejection().isPresent() ? Optional.empty() : best(eligibleUpToDateStandbys());
+        return rejection().isPresent() ? Optional.empty() : bestCandidate(eligibleUpToDateStandbys());
     }
 
     /**
@@ -43,9 +43,9 @@ record CandidateSelector(FailoverConditions failoverConditions) {
      * loss. This includes a standby that followed an unconfirmed primary onto its new timeline.
      */
     Optional<NodeId> forcedCandidate() {
-        return best(contenderPositions().keySet().stream()
+        return bestCandidate(contenderPositions().keySet().stream()
                 .filter(failoverConditions::isEligible)
-                .filter(node -> primaryStateFor(node).isOnHistory(position(node)))
+                .filter(node -> primaryStateFor(node).isOnHistory(walPosition(node)))
                 .toList());
     }
 
@@ -97,7 +97,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
                 Rejection.Code.CANDIDATE_BEHIND,
                 "no eligible standby has every acknowledged write: " + contenderPositions()
                         + failoverConditions
-                                .catchingUp()
+                                .currentCatchUp()
                                 .map(catchUp -> "; " + StandbyCatchUp.describe(catchUp))
                                 .orElse(""));
     }
@@ -106,7 +106,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
     Optional<Rejection> readyStandbysRejection() {
         List<NodeId> accepted = failoverConditions.readyStandbys().stream()
                 .filter(failoverConditions::isEligible)
-                .filter(node -> failoverConditions.primaryState().isOnHistory(position(node)))
+                .filter(node -> failoverConditions.primaryState().isOnHistory(walPosition(node)))
                 .toList();
         return failoverConditions.reliesOnLease() && accepted.isEmpty()
                 ? rejection(
@@ -118,7 +118,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
 
     /** In async durability, returns a rejection if even the best of these candidates lags too far. */
     private Optional<Rejection> lagRejection(List<NodeId> candidates) {
-        Optional<NodeId> best = best(candidates);
+        Optional<NodeId> best = bestCandidate(candidates);
         if (!failoverConditions.reliesOnLease() || best.isEmpty()) {
             return Optional.empty();
         }
@@ -145,7 +145,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
                 .max(Comparator.naturalOrder());
         return known.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(known.get().bytesAheadOf(position(node).flushed()));
+                : OptionalLong.of(known.get().bytesAheadOf(walPosition(node).flushed()));
     }
 
     private List<NodeId> eligibleUpToDateStandbys() {
@@ -172,7 +172,7 @@ record CandidateSelector(FailoverConditions failoverConditions) {
         Map<NodeId, WalPosition> detached = failoverConditions.detachedPositions();
         Optional<Lsn> acknowledged = isQuorumDetached(detached) ? acknowledgedUpTo(detached) : Optional.empty();
         Optional<Lsn> end = failoverConditions.primaryFinalPosition().map(WalPosition::flushed);
-        Optional<Lsn> proven = failoverConditions.catchingUp().map(ActiveFailover.CatchingUp::end);
+        Optional<Lsn> proven = failoverConditions.currentCatchUp().map(ActiveFailover.CatchingUp::end);
         return Stream.of(acknowledged, end, proven).flatMap(Optional::stream).min(Comparator.naturalOrder());
     }
 
@@ -236,19 +236,19 @@ record CandidateSelector(FailoverConditions failoverConditions) {
         return positions;
     }
 
-    WalPosition position(NodeId node) {
+    WalPosition walPosition(NodeId node) {
         return failoverConditions.latestReport(node).orElseThrow().position();
     }
 
     /** Returns the node with the newest timeline and the highest flush LSN. Ties are broken by preference. */
-    Optional<NodeId> best(List<NodeId> nodes) {
+    Optional<NodeId> bestCandidate(List<NodeId> nodes) {
         Optional<NodeId> lastFailed =
                 failoverConditions.record().activeFailover().flatMap(ActiveFailover::lastFailedCandidate);
         return nodes.stream()
                 .flatMap(node -> failoverConditions.member(node).stream())
                 .min(Comparator.comparingInt(
-                                (Member member) -> position(member.id()).timeline())
-                        .thenComparing(member -> position(member.id()).flushed())
+                                (Member member) -> walPosition(member.id()).timeline())
+                        .thenComparing(member -> walPosition(member.id()).flushed())
                         .reversed()
                         .thenComparing(
                                 member -> lastFailed.filter(member.id()::equals).isPresent())

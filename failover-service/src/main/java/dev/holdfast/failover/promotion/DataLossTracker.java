@@ -66,10 +66,10 @@ final class DataLossTracker {
                 || report.flatMap(status -> status.maintenance().clonedBy())
                         .filter(token -> token.epoch() >= check.epoch())
                         .isPresent();
-        return Optional.of(event(check, replaced, wal));
+        return Optional.of(dataLossEvent(check, replaced, wal));
     }
 
-    private static FailoverEvent event(PendingDataLossCheck check, boolean replaced, Optional<DivergedWal> wal) {
+    private static FailoverEvent dataLossEvent(PendingDataLossCheck check, boolean replaced, Optional<DivergedWal> wal) {
         String rejoinMethod = wal.flatMap(DivergedWal::rejoinMethod).orElse(replaced ? "cloned" : "resumed streaming");
         Optional<Extent> diverged = wal.flatMap(DivergedWal::extent);
         Map<String, String> evidence = new TreeMap<>();

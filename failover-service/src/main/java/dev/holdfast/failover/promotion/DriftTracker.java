@@ -25,7 +25,7 @@ record DriftTracker(FailoverConditions failoverConditions) {
     private static final int MAX_RISKS = 10;
 
     /** Returns the next status, and adds an event for each change that an operator should know about. */
-    DriftStatus next(List<FailoverEvent> events) {
+    DriftStatus nextDriftStatus(List<FailoverEvent> events) {
         DriftStatus stored = failoverConditions.record().drift();
         Map<NodeId, Instant> journaled = new HashMap<>();
         List<String> causes = new ArrayList<>();
@@ -36,8 +36,8 @@ record DriftTracker(FailoverConditions failoverConditions) {
                     .map(report -> report.exposure().drift())
                     .orElse(List.of());
             Optional<Instant> last = Optional.ofNullable(stored.journaled().get(node));
-            List<Drift> added = after(last, reported);
-            added.forEach(drift -> events.add(detected(node, drift)));
+            List<Drift> added = driftsAfter(last, reported);
+            added.forEach(drift -> events.add(driftDetectedEvent(node, drift)));
             (added.isEmpty() ? last : Optional.of(added.getLast().detectedAt()))
                     .ifPresent(at -> journaled.put(node, at));
             if (node.equals(failoverConditions.primary())) {
@@ -59,13 +59,13 @@ record DriftTracker(FailoverConditions failoverConditions) {
     }
 
     /** Compares for equality, because an agent's clock can be set back and a restarted agent reports a new list. */
-    private static List<Drift> after(Optional<Instant> last, List<Drift> reported) {
+    private static List<Drift> driftsAfter(Optional<Instant> last, List<Drift> reported) {
         List<Instant> times = reported.stream().map(Drift::detectedAt).toList();
         return reported.subList(last.map(times::indexOf).orElse(-1) + 1, reported.size());
     }
 
     /** Returns the stored status, with a further risk if the detached standbys lack WAL that they had confirmed. */
-    DriftStatus atPromotion() {
+    DriftStatus statusAtPromotion() {
         DriftStatus stored = failoverConditions.record().drift();
         return new RollbackCheck(failoverConditions)
                 .missingOnStandbys()
@@ -117,7 +117,7 @@ record DriftTracker(FailoverConditions failoverConditions) {
                 >= guaranteed.required();
     }
 
-    private static FailoverEvent detected(NodeId node, Drift drift) {
+    private static FailoverEvent driftDetectedEvent(NodeId node, Drift drift) {
         return new FailoverEvent(
                 EventType.DRIFT_DETECTED,
                 describe(node, drift),

@@ -285,7 +285,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * Returns the standby that is catching up before promotion. While it is set, the old primary cannot acknowledge
      * writes.
      */
-    Optional<ActiveFailover.CatchingUp> catchingUp() {
+    Optional<ActiveFailover.CatchingUp> currentCatchUp() {
         return failoverInFencing().flatMap(ActiveFailover::catchingUp);
     }
 
@@ -513,7 +513,7 @@ record FailoverConditions(FailoverSnapshot snapshot, FailoverSafetyRules rules) 
      * again.
      */
     private boolean mayFollowAgain(AgentReport report) {
-        return catchingUp()
+        return currentCatchUp()
                 .filter(catchUp -> catchUp.node().equals(report.node()))
                 .filter(catchUp ->
                         catchUp.source().isPresent() || report.acceptedToken().compareTo(record().fencingToken()) < 0)

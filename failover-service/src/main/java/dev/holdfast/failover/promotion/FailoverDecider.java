@@ -68,7 +68,7 @@ public final class FailoverDecider {
                 && new SyncQuorumPlanner(failoverConditions).lacksStandbys()) {
             events.add(degradedEvent(failoverConditions, degrade.operator() + " requested it: " + degrade.reason()));
             failoverConditions = failoverConditions
-                    .with(failoverConditions.record().with(new SyncQuorumPlanner(failoverConditions).degraded()))
+                    .with(failoverConditions.record().with(new SyncQuorumPlanner(failoverConditions).degradedPrimaryState()))
                     .withoutRequest();
         }
         failoverConditions = NodeMaintenancePlanner.applyRequest(failoverConditions, events);
@@ -95,7 +95,7 @@ public final class FailoverDecider {
         return new FailoverDecision(
                 before,
                 failoverConditions.record(),
-                new NodeCommandPlanner(failoverConditions).commands(),
+                new NodeCommandPlanner(failoverConditions).planCommands(),
                 events,
                 transitions,
                 blockedReason,
@@ -109,7 +109,7 @@ public final class FailoverDecider {
 
     /** Returns whether an automatic failover would succeed if the primary failed now, and what could be lost. */
     public FailoverReadiness readiness(FailoverSnapshot snapshot) {
-        return new ReadinessAssessment(new FailoverConditions(snapshot, rules)).result();
+        return new ReadinessAssessment(new FailoverConditions(snapshot, rules)).assess();
     }
 
     /** Returns warnings for the caller of an accepted request. */
@@ -118,7 +118,7 @@ public final class FailoverDecider {
         OperatorRequest request = snapshot.request().orElse(null);
         if (request instanceof OperatorRequest.Switchover || request instanceof OperatorRequest.Failover) {
             return new ReadinessAssessment(failoverConditions)
-                    .lostSlots(request.promotionTarget())
+                    .lostSlotConditions(request.promotionTarget())
                     .map(FailoverReadiness.Condition::reason)
                     .toList();
         }
@@ -223,7 +223,7 @@ public final class FailoverDecider {
                 }
             }
             case STEADY, REPOINTING, VERIFYING, RECOVERING -> {
-                PrimaryState settings = new SyncQuorumPlanner(failoverConditions).next();
+                PrimaryState settings = new SyncQuorumPlanner(failoverConditions).nextPrimaryState();
                 if (settings.desired().guaranteesNothing()
                         && !record.primaryState().desired().guaranteesNothing()
                         && !failoverConditions.isDeclaredAsync()) {
@@ -254,7 +254,7 @@ public final class FailoverDecider {
             case PROMOTING -> record = NodeMaintenancePlanner.abortRestarts(failoverConditions, record, events);
         }
         if (failoverConditions.staleRecordRejection().isEmpty()) {
-            record = record.with(new DriftTracker(failoverConditions.with(record)).next(events));
+            record = record.with(new DriftTracker(failoverConditions.with(record)).nextDriftStatus(events));
         }
         return failoverConditions.with(withDownSince(failoverConditions, record, events));
     }

@@ -23,7 +23,7 @@ public final class HookPlanner {
     private HookPlanner() {}
 
     /** Returns the hooks that are due once {@code decision}, which was made on {@code stored}, is stored. */
-    public static HookRuns dueAfter(ClusterPrimary stored, List<FailoverHook> declared, FailoverDecision decision) {
+    public static HookRuns planRunsAfter(ClusterPrimary stored, List<FailoverHook> declared, FailoverDecision decision) {
         HookRuns runs = stored.hooks();
         Optional<ActiveFailover> activeFailover =
                 decision.record().activeFailover().or(() -> decision.before().activeFailover());

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Derives the commands to send to the nodes from a stored record. */
 record NodeCommandPlanner(FailoverConditions failoverConditions) {
 
-    List<NodeCommand> commands() {
+    List<NodeCommand> planCommands() {
         List<NodeCommand> commands = new ArrayList<>();
         if (failoverConditions.staleRecordRejection().isPresent()) {
             return commands;

@@ -170,15 +170,15 @@ final class NodeMaintenancePlanner {
                 continue;
             }
             if (isRestarted(failoverConditions, node, restart)) {
-                tasks = tasks.withRestart(node, restart.ended(MaintenanceTasks.Restart.State.DONE, ""));
+                tasks = tasks.withRestart(node, restart.withFinalState(MaintenanceTasks.Restart.State.DONE, ""));
                 events.add(event(failoverConditions, EventType.NODE_RESTARTED, "Restarted " + node));
             } else if (!failoverConditions.snapshot().now().isBefore(restart.until())) {
                 tasks = tasks.withRestart(
-                        node, restart.ended(MaintenanceTasks.Restart.State.ABORTED, "the timeout expired"));
+                        node, restart.withFinalState(MaintenanceTasks.Restart.State.ABORTED, "the timeout expired"));
                 events.add(restartAbortedEvent(failoverConditions, node, "the timeout expired"));
             } else if (failoverConditions.member(node).isEmpty()) {
                 tasks = tasks.withRestart(
-                        node, restart.ended(MaintenanceTasks.Restart.State.ABORTED, "the node was removed"));
+                        node, restart.withFinalState(MaintenanceTasks.Restart.State.ABORTED, "the node was removed"));
                 events.add(restartAbortedEvent(failoverConditions, node, "the node was removed"));
             }
         }
@@ -195,7 +195,7 @@ final class NodeMaintenancePlanner {
                 String reason = "a failover or switchover started in epoch "
                         + record.fencingToken().epoch();
                 tasks = tasks.withRestart(
-                        entry.getKey(), entry.getValue().ended(MaintenanceTasks.Restart.State.ABORTED, reason));
+                        entry.getKey(), entry.getValue().withFinalState(MaintenanceTasks.Restart.State.ABORTED, reason));
                 events.add(restartAbortedEvent(failoverConditions, entry.getKey(), reason));
             }
         }

@@ -30,7 +30,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
 
     private static final String RESTART_ID_PREFIX = "parameters ";
 
-    private Map<String, String> declared() {
+    private Map<String, String> declaredParameters() {
         return failoverConditions.snapshot().parameters();
     }
 
@@ -51,17 +51,17 @@ record ParameterRollout(FailoverConditions failoverConditions) {
     /** Starts, advances, stops or completes the rollout, and returns the updated record. */
     PrimaryRecord advance(List<FailoverEvent> events) {
         PrimaryRecord record = failoverConditions.record();
-        String digest = ServerParameters.digest(declared());
+        String digest = ServerParameters.digest(declaredParameters());
         Optional<Rollout> current = rollout();
-        if (current.isEmpty() && declared().isEmpty()) {
+        if (current.isEmpty() && declaredParameters().isEmpty()) {
             return record;
         }
         if (current.filter(known -> known.digest().equals(digest)).isEmpty()) {
-            Set<String> names = new HashSet<>(declared().keySet());
+            Set<String> names = new HashSet<>(declaredParameters().keySet());
             current.ifPresent(previous -> names.addAll(previous.names()));
             events.add(event(
                     EventType.PARAMETERS_ROLLOUT_STARTED,
-                    "Started rolling out parameters: " + new TreeMap<>(declared())));
+                    "Started rolling out parameters: " + new TreeMap<>(declaredParameters())));
             return record.with(record.maintenanceTasks().with(new Rollout(digest, names, Stage.RUNNING, "")));
         }
         Rollout rollout = current.orElseThrow();
@@ -80,7 +80,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
         if (rollout.stage() == Stage.RUNNING && isAppliedEverywhere()) {
             events.add(event(EventType.PARAMETERS_ROLLED_OUT, "Applied the declared parameters on all servers"));
             return record.with(record.maintenanceTasks()
-                    .with(new Rollout(rollout.digest(), declared().keySet(), Stage.DONE, "")));
+                    .with(new Rollout(rollout.digest(), declaredParameters().keySet(), Stage.DONE, "")));
         }
         return record;
     }
@@ -97,16 +97,16 @@ record ParameterRollout(FailoverConditions failoverConditions) {
             Optional<NodeParameters> reported =
                     reportedParameters(node).filter(known -> failoverConditions.isFollowingPrimary(node));
             if (reported.isPresent() && !hasTargetParameters(node)) {
-                return Optional.of(configure(node));
+                return Optional.of(configureCommand(node));
             }
         }
         NodeId primary = failoverConditions.primary();
         return !hasTargetParameters(primary) && areStandbysUpdated()
-                ? Optional.of(configure(primary))
+                ? Optional.of(configureCommand(primary))
                 : Optional.empty();
     }
 
-    private NodeCommand configure(NodeId node) {
+    private NodeCommand configureCommand(NodeId node) {
         return new NodeCommand.Configure(node, failoverConditions.record().fencingToken(), targetParameters(node));
     }
 
@@ -142,7 +142,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
         return failoverConditions.snapshot().members().stream()
                 .map(Member::id)
                 .allMatch(node -> reportedParameters(node)
-                                .filter(reported -> reported.digest().equals(ServerParameters.digest(declared())))
+                                .filter(reported -> reported.digest().equals(ServerParameters.digest(declaredParameters())))
                                 .isPresent()
                         && !isRestartPending(node));
     }
@@ -221,7 +221,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
 
     /** Returns the declared parameters, except for hot standby limits that must wait for other nodes. */
     private Map<String, String> targetParameters(NodeId node) {
-        Map<String, String> target = new HashMap<>(declared());
+        Map<String, String> target = new HashMap<>(declaredParameters());
         Map<String, Long> primaryLimits = reportedParameters(failoverConditions.primary())
                 .map(NodeParameters::hotStandbyLimits)
                 .orElse(Map.of());
@@ -230,7 +230,7 @@ record ParameterRollout(FailoverConditions failoverConditions) {
             if (effective == null) {
                 continue;
             }
-            Optional<Long> desired = Optional.ofNullable(declared().get(name)).map(Long::valueOf);
+            Optional<Long> desired = Optional.ofNullable(declaredParameters().get(name)).map(Long::valueOf);
             boolean deferred = node.equals(failoverConditions.primary())
                     ? desired.filter(value -> value > effective && !allStandbysHaveAtLeast(name, value))
                             .isPresent()

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Computes {@link FailoverReadiness} with the predicates that a real failover uses. */
 record ReadinessAssessment(FailoverConditions failoverConditions) {
 
-    FailoverReadiness result() {
+    FailoverReadiness assess() {
         Optional<NodeId> candidate = new CandidateSelector(failoverConditions)
                 .switchoverCandidates().stream().findFirst();
         List<Condition> findings = new ArrayList<>();
@@ -33,7 +33,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
                 .snapshot()
                 .members()
                 .forEach(member -> worstCondition(member.id()).ifPresent(findings::add));
-        lostSlots(Optional.empty()).forEach(findings::add);
+        lostSlotConditions(Optional.empty()).forEach(findings::add);
         findings.sort(Comparator.comparing(Condition::type));
 
         boolean blocked = findings.stream().anyMatch(Condition::blocking);
@@ -52,7 +52,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
     }
 
     private void addPolicyObstacles(List<Condition> findings) {
-        add(findings, ConditionType.STALE_RECORD, failoverConditions.staleRecordRejection());
+        addIfRejected(findings, ConditionType.STALE_RECORD, failoverConditions.staleRecordRejection());
         FailoverPhase phase = failoverConditions.record().phase();
         if (phase == FailoverPhase.FENCING || !failoverConditions.primaryState().confirmed()) {
             findings.add(clusterCondition(
@@ -67,8 +67,8 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
                     "The observers have no verdict on " + failoverConditions.primary()
                             + ", so the loss of its host would not be detected"));
         }
-        add(findings, ConditionType.BACKOFF, failoverConditions.backoffRejection());
-        add(findings, ConditionType.FLAPPING, failoverConditions.flappingRejection());
+        addIfRejected(findings, ConditionType.BACKOFF, failoverConditions.backoffRejection());
+        addIfRejected(findings, ConditionType.FLAPPING, failoverConditions.flappingRejection());
     }
 
     private void addStandbyObstacles(List<Condition> findings, Optional<NodeId> candidate) {
@@ -81,7 +81,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
                 case LAG_ABOVE_MAXIMUM -> ConditionType.LAG_ABOVE_MAXIMUM;
                 default -> ConditionType.NO_CANDIDATE;
             };
-            add(findings, type, rejection);
+            addIfRejected(findings, type, rejection);
         } else if (candidate.isPresent() && wouldWaitForStandby(candidate.get())) {
             findings.add(
                     clusterCondition(
@@ -155,7 +155,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
     }
 
     /** Returns a condition for each candidate, or for {@code target}, that lacks logical slots of the primary. */
-    Stream<Condition> lostSlots(Optional<NodeId> target) {
+    Stream<Condition> lostSlotConditions(Optional<NodeId> target) {
         List<NodeId> candidates =
                 target.map(List::of).orElseGet(() -> new CandidateSelector(failoverConditions).switchoverCandidates());
         return candidates.stream().flatMap(node -> {
@@ -205,7 +205,7 @@ record ReadinessAssessment(FailoverConditions failoverConditions) {
         };
     }
 
-    private static void add(List<Condition> findings, ConditionType type, Optional<Rejection> rejection) {
+    private static void addIfRejected(List<Condition> findings, ConditionType type, Optional<Rejection> rejection) {
         rejection.ifPresent(found -> findings.add(clusterCondition(type, found.reason())));
     }
 

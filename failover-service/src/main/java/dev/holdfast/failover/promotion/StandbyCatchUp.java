@@ -19,8 +19,8 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
     /** Returns the record with the updated catch-up state. */
     PrimaryRecord advance(List<FailoverEvent> events) {
         PrimaryRecord record = failoverConditions.record();
-        Optional<CatchingUp> next = next();
-        if (next.isEmpty() || next.equals(failoverConditions.catchingUp())) {
+        Optional<CatchingUp> next = nextCatchUp();
+        if (next.isEmpty() || next.equals(failoverConditions.currentCatchUp())) {
             return record;
         }
         events.add(new FailoverEvent(
@@ -41,7 +41,7 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
     /** Returns the next command for a standby that must detach from the old primary; empty if none is needed. */
     Optional<NodeCommand> detachOrFollowCommand(NodeId node) {
         Optional<NodeId> source = failoverConditions
-                .catchingUp()
+                .currentCatchUp()
                 .filter(current -> current.node().equals(node))
                 .flatMap(CatchingUp::source);
         if (source.isPresent()) {
@@ -65,8 +65,8 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
                         failoverConditions.primaryState().guaranteedAfterPromoting(node)));
     }
 
-    private Optional<CatchingUp> next() {
-        Optional<CatchingUp> current = failoverConditions.catchingUp();
+    private Optional<CatchingUp> nextCatchUp() {
+        Optional<CatchingUp> current = failoverConditions.currentCatchUp();
         if (failoverConditions.lacksQuorumGuarantee()) {
             return current;
         }
@@ -102,12 +102,12 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
             return Optional.empty();
         }
         CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
-        return candidateSelector.best(candidateSelector.upToDateStandbys()).flatMap(source -> {
-            WalPosition end = candidateSelector.position(source);
+        return candidateSelector.bestCandidate(candidateSelector.upToDateStandbys()).flatMap(source -> {
+            WalPosition end = candidateSelector.walPosition(source);
             return candidateSelector
-                    .best(detached.stream()
+                    .bestCandidate(detached.stream()
                             .filter(failoverConditions::isEligible)
-                            .filter(node -> canCatchUpTo(end, candidateSelector.position(node)))
+                            .filter(node -> canCatchUpTo(end, candidateSelector.walPosition(node)))
                             .toList())
                     .map(node -> new CatchingUp(node, Optional.of(source), end.flushed()));
         });
@@ -118,7 +118,7 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
                         .latestReport(node)
                         .filter(failoverConditions::isDetached)
                         .isPresent()
-                || failoverConditions.catchingUp().map(CatchingUp::node).equals(Optional.of(node));
+                || failoverConditions.currentCatchUp().map(CatchingUp::node).equals(Optional.of(node));
     }
 
     /** Agents let a standby follow another standby only on the same timeline. */

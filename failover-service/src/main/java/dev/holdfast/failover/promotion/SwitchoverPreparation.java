@@ -62,11 +62,11 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
         boolean isLate = failoverConditions.hasPhaseLasted(
                 failoverConditions.policy().timing().fence().dividedBy(2));
         if (isLate || targets.stream().limit(1).anyMatch(this::lacksFinalWal)) {
-            return targets.stream().map(this::detach).toList();
+            return targets.stream().map(this::detachCommand).toList();
         }
         return targets.stream()
                 .limit(1)
-                .map(node -> canPrepareCandidate() ? prepare(node) : detach(node))
+                .map(node -> canPrepareCandidate() ? prepareCommand(node) : detachCommand(node))
                 .toList();
     }
 
@@ -105,7 +105,7 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
                     .filter(failoverConditions::isPrepared)
                     .isPresent();
             if (!isPrepared) {
-                commands.add(prepare(candidate));
+                commands.add(prepareCommand(candidate));
             }
             List<NodeId> toRepoint = surplusStandbys(candidate).stream()
                     .filter(node -> !isFollowing(node, candidate))
@@ -120,12 +120,12 @@ record SwitchoverPreparation(FailoverConditions failoverConditions) {
         return commands;
     }
 
-    private NodeCommand prepare(NodeId node) {
+    private NodeCommand prepareCommand(NodeId node) {
         return new NodeCommand.Prepare(
                 node, fencingToken(), failoverConditions.primaryState().guaranteedAfterPromoting(node));
     }
 
-    private NodeCommand detach(NodeId node) {
+    private NodeCommand detachCommand(NodeId node) {
         return new NodeCommand.Detach(
                 node, fencingToken(), failoverConditions.primaryState().guaranteedAfterPromoting(node));
     }

@@ -21,7 +21,7 @@ import java.util.Set;
 record SyncQuorumPlanner(FailoverConditions failoverConditions) {
 
     /** Returns the state after the next step toward the desired quorum; the same state if nothing has to change. */
-    PrimaryState next() {
+    PrimaryState nextPrimaryState() {
         PrimaryState primaryState = failoverConditions.primaryState();
         Optional<AgentReport> primary = failoverConditions
                 .freshReportInEpoch(failoverConditions.primary())
@@ -64,7 +64,7 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
                     "the agent of the primary " + failoverConditions.primary() + " is unreachable"));
         }
         // Degrading gives up the proof that a lossless failover and the rollback check need.
-        return sender().isPresent()
+        return senderReport().isPresent()
                         && failoverConditions
                                 .writesStalledFor(failoverConditions.primary())
                                 .isEmpty()
@@ -79,14 +79,14 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
     /** Returns whether commits wait because too few synchronous standbys are connected to the primary. */
     boolean lacksStandbys() {
         SyncQuorum desired = failoverConditions.primaryState().desired();
-        return sender().filter(sender -> desired.standbys().stream()
+        return senderReport().filter(sender -> desired.standbys().stream()
                                 .filter(sender.flushed()::containsKey)
                                 .count()
                         < desired.required())
                 .isPresent();
     }
 
-    private Optional<Sender> sender() {
+    private Optional<Sender> senderReport() {
         return failoverConditions
                 .freshReportInEpoch(failoverConditions.primary())
                 .filter(AgentReport::isPrimary)
@@ -97,7 +97,7 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
      * Returns the settings of a degraded primary. They are stored before PostgreSQL is reconfigured, which stops
      * automatic failover.
      */
-    PrimaryState degraded() {
+    PrimaryState degradedPrimaryState() {
         return failoverConditions
                 .primaryState()
                 .withSettings(

@@ -23,12 +23,12 @@ import java.util.function.UnaryOperator;
 enum TransitionAction {
     NONE("", failoverConditions -> failoverConditions),
     START("increments the epoch", TransitionAction::start),
-    RETRY("increments the epoch", TransitionAction::retry),
-    DESIGNATE("designates the candidate and transfers the quorum settings to it", TransitionAction::designate),
-    CONFIRM("records the primary's timeline", TransitionAction::confirm),
-    ABORT("delays the next attempt", TransitionAction::abort),
-    CANCEL("increments the epoch and delays the next attempt", TransitionAction::cancel),
-    FINISH("ends the failover", TransitionAction::finish);
+    RETRY("increments the epoch", TransitionAction::retryFailover),
+    DESIGNATE("designates the candidate and transfers the quorum settings to it", TransitionAction::designatePrimary),
+    CONFIRM("records the primary's timeline", TransitionAction::confirmPrimary),
+    ABORT("delays the next attempt", TransitionAction::abortFailover),
+    CANCEL("increments the epoch and delays the next attempt", TransitionAction::cancelFailover),
+    FINISH("ends the failover", TransitionAction::finishFailover);
 
     private final String description;
 
@@ -55,7 +55,7 @@ enum TransitionAction {
                 .request()
                 .map(request -> manualFailover(failoverConditions, request))
                 .orElseGet(() -> automaticFailover(failoverConditions));
-        return failoverConditions.with(nextEpoch(record).with(Optional.of(activeFailover)));
+        return failoverConditions.with(withNextEpoch(record).with(Optional.of(activeFailover)));
     }
 
     private static ActiveFailover manualFailover(FailoverConditions failoverConditions, OperatorRequest request) {
@@ -65,7 +65,7 @@ enum TransitionAction {
                         ActiveFailover.Kind.MANUAL_FAILOVER,
                         failoverConditions.primary(),
                         failoverConditions.snapshot().now(),
-                        cause(failover.operator(), failover.reason()),
+                        describeCause(failover.operator(), failover.reason()),
                         failover.target(),
                         failover.allowDataLoss() ? Optional.of(failover.reason()) : Optional.empty(),
                         Optional.empty());
@@ -74,7 +74,7 @@ enum TransitionAction {
                         ActiveFailover.Kind.SWITCHOVER,
                         failoverConditions.primary(),
                         failoverConditions.snapshot().now(),
-                        cause(switchover.operator(), switchover.reason()),
+                        describeCause(switchover.operator(), switchover.reason()),
                         switchover.target(),
                         Optional.empty(),
                         Optional.empty());
@@ -86,7 +86,7 @@ enum TransitionAction {
         };
     }
 
-    private static String cause(String operator, String reason) {
+    private static String describeCause(String operator, String reason) {
         return "requested by " + operator + (reason.isBlank() ? "" : ": " + reason);
     }
 
@@ -95,13 +95,13 @@ enum TransitionAction {
                 ActiveFailover.Kind.AUTOMATIC_FAILOVER,
                 failoverConditions.primary(),
                 failoverConditions.snapshot().now(),
-                cause(failoverConditions),
+                describeCause(failoverConditions),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private static String cause(FailoverConditions failoverConditions) {
+    private static String describeCause(FailoverConditions failoverConditions) {
         Optional<Duration> stalled = failoverConditions.writesStalledFor(failoverConditions.primary());
         if (stalled.isPresent()) {
             return "the storage of " + failoverConditions.primary() + " has completed no write for "
@@ -116,27 +116,27 @@ enum TransitionAction {
                         + failoverConditions.snapshot().verdict();
     }
 
-    private static FailoverConditions retry(FailoverConditions failoverConditions) {
+    private static FailoverConditions retryFailover(FailoverConditions failoverConditions) {
         PrimaryRecord record = failoverConditions.record();
-        return failoverConditions.with(nextEpoch(record)
+        return failoverConditions.with(withNextEpoch(record)
                 .with(record.activeFailover()
                         .map(activeFailover -> activeFailover.withFailedCandidate(
                                 record.primaryState().primary()))));
     }
 
     /** In a new epoch, standbys may follow the old primary again, so earlier fencing proofs no longer hold. */
-    private static PrimaryRecord nextEpoch(PrimaryRecord record) {
+    private static PrimaryRecord withNextEpoch(PrimaryRecord record) {
         return record.with(PrimaryLeasePolicy.inNewEpoch(record.primaryState()))
                 .with(record.activeFailover().map(activeFailover -> activeFailover.withCatchingUp(Optional.empty())))
                 .withFencingToken(new FencingToken(
                         record.fencingToken().epoch() + 1, record.fencingToken().step()));
     }
 
-    private static FailoverConditions designate(FailoverConditions failoverConditions) {
+    private static FailoverConditions designatePrimary(FailoverConditions failoverConditions) {
         CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
         Optional<NodeId> proven = candidateSelector.provenCandidate();
         NodeId candidate = proven.or(candidateSelector::forcedCandidate).orElseThrow();
-        PrimaryRecord record = failoverConditions.record().with(new DriftTracker(failoverConditions).atPromotion());
+        PrimaryRecord record = failoverConditions.record().with(new DriftTracker(failoverConditions).statusAtPromotion());
         PrimaryState primaryState = candidateSelector.primaryStateFor(candidate);
         SyncQuorum settings;
         SyncQuorum guaranteed;
@@ -158,7 +158,7 @@ enum TransitionAction {
                 failoverConditions.latestReport(candidate).orElseThrow().position();
         FailoverConditions next = failoverConditions.with(record.withFailovers(recentFailovers(failoverConditions))
                 .with(primaryState
-                        .designate(
+                        .designatePrimary(
                                 candidate,
                                 from,
                                 settings,
@@ -198,7 +198,7 @@ enum TransitionAction {
         return failovers;
     }
 
-    private static FailoverConditions confirm(FailoverConditions failoverConditions) {
+    private static FailoverConditions confirmPrimary(FailoverConditions failoverConditions) {
         if (failoverConditions.primaryState().confirmed()) {
             return failoverConditions;
         }
@@ -238,11 +238,11 @@ enum TransitionAction {
     }
 
     /** The new epoch supersedes in-flight commands, so a primary that was about to be stopped continues. */
-    private static FailoverConditions cancel(FailoverConditions failoverConditions) {
-        return abort(failoverConditions.with(nextEpoch(failoverConditions.record())));
+    private static FailoverConditions cancelFailover(FailoverConditions failoverConditions) {
+        return abortFailover(failoverConditions.with(withNextEpoch(failoverConditions.record())));
     }
 
-    private static FailoverConditions abort(FailoverConditions failoverConditions) {
+    private static FailoverConditions abortFailover(FailoverConditions failoverConditions) {
         Instant now = failoverConditions.snapshot().now();
         return failoverConditions.with(failoverConditions
                 .record()
@@ -260,7 +260,7 @@ enum TransitionAction {
                 : primaryState;
     }
 
-    private static FailoverConditions finish(FailoverConditions failoverConditions) {
+    private static FailoverConditions finishFailover(FailoverConditions failoverConditions) {
         return failoverConditions.with(failoverConditions.record().with(Optional.<ActiveFailover>empty()));
     }
 }

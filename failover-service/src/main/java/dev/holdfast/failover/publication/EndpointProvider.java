@@ -17,7 +17,7 @@ public interface EndpointProvider {
     String kind();
 
     /** Returns the provider's representation of the endpoints. */
-    SortedMap<String, SortedSet<String>> content(DesiredEndpoints endpoints);
+    SortedMap<String, SortedSet<String>> toContent(DesiredEndpoints endpoints);
 
     /** Reads the currently published state. */
     PublishedState read() throws PublicationException;

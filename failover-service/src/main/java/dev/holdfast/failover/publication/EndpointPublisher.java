@@ -60,7 +60,7 @@ final class EndpointPublisher implements AutoCloseable {
 
         /** Returns the provider's representation of the endpoints, without the version. */
         Optional<SortedMap<String, SortedSet<String>>> content() {
-            return endpoints.map(provider::content);
+            return endpoints.map(provider::toContent);
         }
     }
 

@@ -70,8 +70,8 @@ final class PublicationJournal {
         Map<String, Object> evidence = new LinkedHashMap<>();
         evidence.put("epoch", endpoints.version().epoch());
         evidence.put("before", toJsonLists(before.content()));
-        evidence.put("after", toJsonLists(provider.content(endpoints)));
-        add(
+        evidence.put("after", toJsonLists(provider.toContent(endpoints)));
+        addEvent(
                 EventType.ENDPOINTS_PUBLISHED,
                 provider,
                 "Published endpoints to " + provider.name() + ": "
@@ -85,7 +85,7 @@ final class PublicationJournal {
 
     void recordWithdrawn(EndpointProvider provider, PublishedState before) {
         reportedRotation = Set.of();
-        add(
+        addEvent(
                 EventType.ENDPOINTS_WITHDRAWN,
                 provider,
                 "Withdrew endpoints from " + provider.name(),
@@ -95,7 +95,7 @@ final class PublicationJournal {
     /** Records a failure, unless any replica has already recorded it. */
     void recordFailure(EndpointProvider provider, String cause) {
         if (!isFailing(provider)) {
-            add(
+            addEvent(
                     EventType.PUBLICATION_FAILED,
                     provider,
                     "Failed to publish endpoints to " + provider.name() + ": " + cause,
@@ -107,7 +107,7 @@ final class PublicationJournal {
     /** Records a recovery if a failure was recorded before. */
     void recordSuccess(EndpointProvider provider) {
         if (isFailing(provider)) {
-            add(
+            addEvent(
                     EventType.PUBLICATION_RECOVERED,
                     provider,
                     "Publishing endpoints to " + provider.name() + " has recovered",
@@ -138,7 +138,7 @@ final class PublicationJournal {
         }
     }
 
-    private void add(EventType type, EndpointProvider provider, String message, Map<String, Object> evidence) {
+    private void addEvent(EventType type, EndpointProvider provider, String message, Map<String, Object> evidence) {
         log.info("{}: {} ({})", cluster, message, type);
         Map<String, Object> all = new LinkedHashMap<>(evidence);
         all.put("provider", provider.name());

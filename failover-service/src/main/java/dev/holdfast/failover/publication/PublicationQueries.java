@@ -62,11 +62,11 @@ public final class PublicationQueries {
     }
 
     private static PublicationView.Provider status(EndpointProvider provider, Optional<DesiredEndpoints> endpoints) {
-        Optional<SortedMap<String, SortedSet<String>>> desired = endpoints.map(provider::content);
+        Optional<SortedMap<String, SortedSet<String>>> desired = endpoints.map(provider::toContent);
         try {
             PublishedState published = provider.read();
             State state =
-                    state(PublicationDecision.forDesired(endpoints, desired.orElseGet(published::content), published));
+                    toViewState(PublicationDecision.forDesired(endpoints, desired.orElseGet(published::content), published));
             return new PublicationView.Provider(
                     provider.name(),
                     state,
@@ -85,7 +85,7 @@ public final class PublicationQueries {
         }
     }
 
-    private static State state(PublicationDecision decision) {
+    private static State toViewState(PublicationDecision decision) {
         return switch (decision) {
             case PublicationDecision.InEffect ignored -> State.IN_EFFECT;
             case PublicationDecision.Retain ignored -> State.RETAINED;

@@ -70,7 +70,7 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
                 clock,
                 new EndpointPublisher.Context(
                         runtime.store(), timings, runtime.nanoClock(), new PublicationMetrics(runtime.meters())));
-        Controller<Key> controller = runtime.controller(
+        Controller<Key> controller = runtime.newController(
                 new ControllerOptions(
                         "publication", WORKERS, timings.leaseDuration(), timings.retryDelay(), timings.maxRetryDelay()),
                 reconciler);
@@ -116,13 +116,13 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
                 // A change since the state was read has not woken this key, because it had no publisher.
                 call.waker().run();
             }
-            publisher.declare(declared.get(), endpoints(state, snapshot));
+            publisher.declare(declared.get(), desiredEndpoints(state, snapshot));
         } else if (publisher != null) {
             publisher.undeclare(state.revision());
         } else {
             return interval;
         }
-        if (!publisher.publish(call.failures())) {
+        if (!publisher.publish(call.failureCount())) {
             return call.backOff();
         }
         if (publisher.isFinished()) {
@@ -136,7 +136,7 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
         Optional.ofNullable(publishers.remove(key)).ifPresent(EndpointPublisher::close);
     }
 
-    private Optional<DesiredEndpoints> endpoints(ClusterState state, ClusterState.ClusterSnapshot clusterSnapshot) {
+    private Optional<DesiredEndpoints> desiredEndpoints(ClusterState state, ClusterState.ClusterSnapshot clusterSnapshot) {
         return clusterSnapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE
                 ? DesiredEndpoints.of(clusterSnapshot, state.revision())
                 : DesiredEndpoints.ofNodes(

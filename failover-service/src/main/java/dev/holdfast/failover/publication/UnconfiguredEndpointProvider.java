@@ -14,7 +14,7 @@ import java.util.TreeMap;
 public record UnconfiguredEndpointProvider(String name, String kind, String setting) implements EndpointProvider {
 
     @Override
-    public SortedMap<String, SortedSet<String>> content(DesiredEndpoints endpoints) {
+    public SortedMap<String, SortedSet<String>> toContent(DesiredEndpoints endpoints) {
         return Collections.unmodifiableSortedMap(new TreeMap<>());
     }
 

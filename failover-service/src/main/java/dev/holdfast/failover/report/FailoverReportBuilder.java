@@ -167,7 +167,7 @@ final class FailoverReportBuilder {
             if (!open.isEmpty()) {
                 open.add(event);
                 if (finalState(open).isPresent()) {
-                    reports.add(report(cluster, suspected, open));
+                    reports.add(buildReport(cluster, suspected, open));
                     open = new ArrayList<>();
                     suspected = Optional.of(event).filter(last -> type == EventType.PRIMARY_SUSPECTED);
                 }
@@ -180,7 +180,7 @@ final class FailoverReportBuilder {
             }
         }
         if (!open.isEmpty()) {
-            reports.add(report(cluster, suspected, open));
+            reports.add(buildReport(cluster, suspected, open));
         }
     }
 
@@ -199,7 +199,7 @@ final class FailoverReportBuilder {
         };
     }
 
-    private static FailoverReport report(
+    private static FailoverReport buildReport(
             ClusterId cluster, Optional<JournalEvent> suspected, List<JournalEvent> events) {
         JournalEvent start = events.getFirst();
         JournalEvent last = events.getLast();
@@ -230,7 +230,7 @@ final class FailoverReportBuilder {
                 List.of(),
                 List.of(),
                 writeStatus(events).map(write -> new Verification(write, Optional.empty(), List.of(), List.of())),
-                phases(all, ended),
+                buildPhases(all, ended),
                 Optional.ofNullable(newest.get(EventType.FAILOVER_RECOVERING))
                         .map(event -> Duration.between(outageStart, event.at())),
                 all.stream().map(event -> event.revision().value()).toList());
@@ -277,7 +277,7 @@ final class FailoverReportBuilder {
      *
      * @param ended the final state; if present, the last event starts no phase of this failover
      */
-    static List<Phase> phases(List<JournalEvent> events, Optional<State> ended) {
+    static List<Phase> buildPhases(List<JournalEvent> events, Optional<State> ended) {
         List<Phase> phases = new ArrayList<>();
         for (int index = 0; index < events.size() - (ended.isPresent() ? 1 : 0); index++) {
             JournalEvent event = events.get(index);

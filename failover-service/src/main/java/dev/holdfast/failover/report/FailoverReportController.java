@@ -71,7 +71,7 @@ class FailoverReportController {
             Includes phase durations, the write outage, data loss, consistency checks and how former primaries \
             rejoined.""")
     FailoverReport getReport(@PathVariable String id) {
-        return FailoverIds.cluster(id).map(Optional::of).map(this::reports).orElse(List.of()).stream()
+        return FailoverIds.parseClusterId(id).map(Optional::of).map(this::reports).orElse(List.of()).stream()
                 .filter(report -> report.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(

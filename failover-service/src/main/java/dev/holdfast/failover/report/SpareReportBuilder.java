@@ -43,7 +43,7 @@ final class SpareReportBuilder {
                 .entry()
                 .cluster()
                 .filter(cluster -> isStartEvent(events.getFirst()))
-                .ifPresent(cluster -> reports.add(report(id, cluster, events))));
+                .ifPresent(cluster -> reports.add(buildReport(id, cluster, events))));
         return reports;
     }
 
@@ -61,7 +61,7 @@ final class SpareReportBuilder {
         };
     }
 
-    private static FailoverReport report(String id, ClusterId cluster, List<JournalEvent> events) {
+    private static FailoverReport buildReport(String id, ClusterId cluster, List<JournalEvent> events) {
         JournalEvent start = events.getFirst();
         Optional<NodeId> replacedNode =
                 FailoverReportBuilder.stringDetail(start, "formerPrimary").map(NodeId::new);
@@ -79,7 +79,7 @@ final class SpareReportBuilder {
             if (event.entry().type() == EventType.NODE_REJOINED) {
                 replacedNode
                         .filter(node -> event.entry().node().equals(Optional.of(node)))
-                        .ifPresent(node -> rejoined.add(rejoined(node, event)));
+                        .ifPresent(node -> rejoined.add(toRejoinedNode(node, event)));
             }
         }
         boolean isBlocked = events.getLast().entry().type() == EventType.FAILOVER_BLOCKED;
@@ -103,12 +103,12 @@ final class SpareReportBuilder {
                 List.of(),
                 rejoined,
                 Optional.empty(),
-                FailoverReportBuilder.phases(steps, ended),
+                FailoverReportBuilder.buildPhases(steps, ended),
                 Optional.empty(),
                 events.stream().map(event -> event.revision().value()).toList());
     }
 
-    private static RejoinedNode rejoined(NodeId replacedNode, JournalEvent event) {
+    private static RejoinedNode toRejoinedNode(NodeId replacedNode, JournalEvent event) {
         return new RejoinedNode(
                 replacedNode,
                 event.entry().message(),

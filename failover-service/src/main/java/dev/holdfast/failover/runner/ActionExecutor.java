@@ -106,23 +106,23 @@ public final class ActionExecutor {
     void start(Action action, OperationTracker tracker, Instant now) {
         switch (action) {
             case Action.SetAdminState command ->
-                submit(tracker, key(command), timings.retryDelay(), () -> setAdminState(command, tracker.startedBy()));
+                submit(tracker, actionKey(command), timings.retryDelay(), () -> setAdminState(command, tracker.startedBy()));
             case Action.QueryGateways query ->
                 gateways.get()
                         .forEach((address, gateway) -> submit(
                                 tracker,
-                                key(query) + " " + address,
+                                actionKey(query) + " " + address,
                                 timings.tickInterval(),
                                 () -> request(query.node(), address, gateway)));
             case Action.CallRestartHook command -> {
                 if (!(tracker.observations().restarts().get(command.node()) instanceof RestartResult.Completed)) {
-                    submit(tracker, key(command), timings.retryDelay(), () -> restart(command, tracker));
+                    submit(tracker, actionKey(command), timings.retryDelay(), () -> callRestartHook(command, tracker));
                 }
             }
             case Action.SwitchOver command ->
                 submit(
                         tracker,
-                        key(command),
+                        actionKey(command),
                         timings.retryDelay(),
                         () -> request(
                                 command.node(),
@@ -136,7 +136,7 @@ public final class ActionExecutor {
             case Action.RestartServer command ->
                 submit(
                         tracker,
-                        key(command),
+                        actionKey(command),
                         timings.retryDelay(),
                         () -> request(
                                 command.node(),
@@ -149,11 +149,11 @@ public final class ActionExecutor {
                                         command.timeout(),
                                         command.force(),
                                         command.reason())));
-            case Action.CheckNode check -> submit(tracker, key(check), check.interval(), () -> check(check, now));
+            case Action.CheckNode check -> submit(tracker, actionKey(check), check.interval(), () -> check(check, now));
         }
     }
 
-    private static String key(Action action) {
+    private static String actionKey(Action action) {
         return action.getClass().getSimpleName() + " " + action.node();
     }
 
@@ -213,7 +213,7 @@ public final class ActionExecutor {
         return observations -> observations.withGateway(node, address, latest);
     }
 
-    private UnaryOperator<OperationObservations> restart(Action.CallRestartHook command, OperationTracker tracker) {
+    private UnaryOperator<OperationObservations> callRestartHook(Action.CallRestartHook command, OperationTracker tracker) {
         RestartResult result = restartHooks.call(tracker.operation(), command);
         if (result instanceof RestartResult.Rejected || result instanceof RestartResult.Unknown) {
             Counter.builder("holdfast.operations.restart.hook.failures")
@@ -232,14 +232,14 @@ public final class ActionExecutor {
             ProbeResult result = probes.check(command);
             return result.outcome().isSuccess()
                     ? observations -> observations.withChecks(
-                            node, observations.checksOf(node).succeeded(requestedAt))
+                            node, observations.checksOf(node).withSuccess(requestedAt))
                     : observations -> observations.withChecks(
-                            node, observations.checksOf(node).failed(result.outcome() + " " + result.detail()));
+                            node, observations.checksOf(node).withFailure(result.outcome() + " " + result.detail()));
         } catch (RestClientException e) {
             // No check was performed, so the earlier results remain valid and the step keeps waiting.
             String failure = "no observer responded: " + CallFailures.describe(e);
             return observations ->
-                    observations.withChecks(node, observations.checksOf(node).notPerformed(failure));
+                    observations.withChecks(node, observations.checksOf(node).withSkippedCheck(failure));
         }
     }
 }

@@ -71,13 +71,13 @@ final class SpareDecider {
 
     /** Activates and releases spares as needed, and returns the remaining shortfall. */
     private int reconcileCapacity() {
-        builder.active().stream()
+        builder.activeSpares().stream()
                 .filter(activation -> !spares.containsKey(activation.spare()))
                 .forEach(activation -> builder.release(activation, "it is no longer declared as a spare"));
         int needed =
                 Math.max(0, snapshot.required() - countRegularNodes(member -> member.state() != State.UNAVAILABLE));
         int expected = countServingSpares() + countTakeovers(this::isViable);
-        for (Member spare : candidates()) {
+        for (Member spare : candidateSpares()) {
             if (expected < needed) {
                 builder.startTakeover(spare.id(), nextNodeToReplace(), activationReason());
                 expected++;
@@ -101,7 +101,7 @@ final class SpareDecider {
         int stable = countRegularNodes(member -> member.isStable(snapshot.now(), snapshot.stabilization()));
         int retained = Math.max(needed, snapshot.required() - stable);
         int serving = countServingSpares();
-        for (Activation activation : builder.active().reversed()) {
+        for (Activation activation : builder.activeSpares().reversed()) {
             boolean serves = isServing(activation.spare());
             if (serves && serving > retained) {
                 serving--;
@@ -128,9 +128,9 @@ final class SpareDecider {
         }
     }
 
-    private List<Member> candidates() {
+    private List<Member> candidateSpares() {
         Set<NodeId> assigned = Stream.concat(
-                        builder.active().stream().map(Activation::spare),
+                        builder.activeSpares().stream().map(Activation::spare),
                         builder.takeovers().stream().map(Takeover::spare))
                 .collect(Collectors.toSet());
         return spares.values().stream()
@@ -144,7 +144,7 @@ final class SpareDecider {
      * replacement. Empty if fewer nodes are declared than required.
      */
     private Optional<NodeId> nextNodeToReplace() {
-        List<Activation> active = builder.active();
+        List<Activation> active = builder.activeSpares();
         Set<NodeId> replaced = Stream.concat(
                         active.stream().map(Activation::replacedNode),
                         builder.takeovers().stream().filter(this::isViable).map(Takeover::replacedNode))
@@ -168,7 +168,7 @@ final class SpareDecider {
     }
 
     private int countServingSpares() {
-        return (int) builder.active().stream()
+        return (int) builder.activeSpares().stream()
                 .filter(activation -> isServing(activation.spare()))
                 .count();
     }

@@ -54,7 +54,7 @@ final class SpareDecisionBuilder {
         this.epoch = stored.epoch();
     }
 
-    List<Activation> active() {
+    List<Activation> activeSpares() {
         return List.copyOf(active);
     }
 

@@ -67,7 +67,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
             FailoverClients clients,
             PrimaryTimings timings,
             FailoverMetrics metrics) {
-        Controller<ClusterId> controller = runtime.controller(
+        Controller<ClusterId> controller = runtime.newController(
                 timings.controllerOptions("spare", WORKERS),
                 new SpareReconciler(runtime, replica, clients, timings, metrics));
         replica.onClusterChange(controller::wake);
@@ -114,7 +114,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
             closeDriver(cluster);
         }
         if (SpareDecider.decide(withResponses(snapshot)).hasChanges()) {
-            context.<List<SpareDecision.Event>>change(change -> change.clusterSnapshot(cluster)
+            context.<List<SpareDecision.Event>>changeStore(change -> change.clusterSnapshot(cluster)
                             .filter(current -> hasSpares(current.cluster()))
                             .map(current -> decideAndStore(change, current))
                             .orElse(List.of()))
@@ -191,7 +191,7 @@ public final class SpareReconciler implements Reconciler<ClusterId> {
     }
 
     /** Returns a snapshot of the cluster's spares, or empty if it is not an N+1 cluster. */
-    static Optional<SpareSnapshot> snapshot(
+    static Optional<SpareSnapshot> toSpareSnapshot(
             ClusterState.ClusterSnapshot clusterSnapshot, Instant now, boolean globallyPaused) {
         return Optional.of(clusterSnapshot)
                 .filter(known -> hasSpares(known.cluster()))

@@ -47,7 +47,7 @@ final class SpareWebhookDriver implements AutoCloseable {
                 .forEach(request -> clusterSnapshot.nodes().stream()
                         .filter(node -> node.id().equals(request.node()))
                         .forEach(node -> send(request, node, snapshot, webhook))));
-        FailoverPolicy policy = settings.map(WebhookSettings::failover).orElse(FailoverPolicy.DEFAULT);
+        FailoverPolicy policy = settings.map(WebhookSettings::toFailoverPolicy).orElse(FailoverPolicy.DEFAULT);
         dispatcher
                 .dispatch(snapshot.stored().pendingWork().hooks(), policy)
                 .forEach(result -> recordHookResult(result, context));
@@ -57,12 +57,12 @@ final class SpareWebhookDriver implements AutoCloseable {
         FencingToken token =
                 new FencingToken(request.epoch(), snapshot.stored().version().value());
         client.send(
-                new WebhookClient.Request(node, request.action(), token, details(request, node, snapshot)),
+                new WebhookClient.Request(node, request.action(), token, requestDetails(request, node, snapshot)),
                 webhook,
                 (done, detail) -> {});
     }
 
-    private static Map<String, String> details(PendingRequest request, Node node, SpareSnapshot snapshot) {
+    private static Map<String, String> requestDetails(PendingRequest request, Node node, SpareSnapshot snapshot) {
         return switch (request.action()) {
             case FENCE -> Map.of("mode", NodeCommand.ShutdownMode.IMMEDIATE.name());
             case PROMOTE ->
@@ -82,7 +82,7 @@ final class SpareWebhookDriver implements AutoCloseable {
 
     /** Stores the result of a hook run, unless it is already stored. */
     private void recordHookResult(HookResult result, ReconcileContext context) {
-        boolean isFirst = context.change(change -> change.spares(cluster)
+        boolean isFirst = context.changeStore(change -> change.spares(cluster)
                 .filter(current -> current.pendingWork().hooks().stream()
                         .map(HookRun::key)
                         .anyMatch(result.run().key()::equals))

@@ -64,13 +64,13 @@ class SparesController {
             Stops activating and releasing spares. Active spares and activations in progress continue.""")
     ResponseEntity<?> pause(@PathVariable ClusterId id, @Valid @RequestBody PauseRequest body, WriteRequest write) {
         String caller = Caller.current().name();
-        return perform(id, write, Optional.of(body), change -> {
+        return executeWrite(id, write, Optional.of(body), change -> {
             change.record(JournalEntry.of(
                             EventType.FAILOVER_PAUSED,
                             caller,
                             caller + " paused spare activation for " + id + ": " + body.reason())
                     .about(id));
-            change.put(snapshot(change, id)
+            change.put(requireSpareSnapshot(change, id)
                     .stored()
                     .withPaused(Optional.of(new ClusterPrimary.Pause(caller, body.reason(), change.now()))));
         });
@@ -80,8 +80,8 @@ class SparesController {
     @Operation(operationId = "resumeSpareActivation", summary = "Resume spare activation")
     ResponseEntity<?> resume(@PathVariable ClusterId id, WriteRequest write) {
         String caller = Caller.current().name();
-        return perform(id, write, Optional.empty(), change -> {
-            ClusterSpares stored = snapshot(change, id).stored();
+        return executeWrite(id, write, Optional.empty(), change -> {
+            ClusterSpares stored = requireSpareSnapshot(change, id).stored();
             if (stored.paused().isPresent()) {
                 change.record(JournalEntry.of(
                                 EventType.FAILOVER_RESUMED, caller, caller + " resumed spare activation for " + id)
@@ -91,10 +91,10 @@ class SparesController {
         });
     }
 
-    private ResponseEntity<?> perform(ClusterId id, WriteRequest write, Optional<?> body, Consumer<StateChange> work) {
+    private ResponseEntity<?> executeWrite(ClusterId id, WriteRequest write, Optional<?> body, Consumer<StateChange> work) {
         return writes.execute(write, body, change -> {
-            snapshot(change, id);
-            write.preconditions().require("spare state of cluster " + id, version(change, id));
+            requireSpareSnapshot(change, id);
+            write.preconditions().require("spare state of cluster " + id, sparesVersion(change, id));
             work.accept(change);
             ResponseEntity<SparesView> response = toResponse(change, id);
             return write.dryRun() ? ResponseEntity.ok(response.getBody()) : response;
@@ -103,13 +103,13 @@ class SparesController {
 
     private static ResponseEntity<SparesView> toResponse(StateView view, ClusterId id) {
         SparesView sparesView =
-                SparesView.of(snapshot(view, id), view.globalPause().map(GlobalPause::pause));
+                SparesView.of(requireSpareSnapshot(view, id), view.globalPause().map(GlobalPause::pause));
         ResponseEntity.BodyBuilder response = ResponseEntity.ok();
-        version(view, id).ifPresent(version -> response.eTag(VersionTag.of(version)));
+        sparesVersion(view, id).ifPresent(version -> response.eTag(VersionTag.of(version)));
         return response.body(sparesView);
     }
 
-    private static Optional<Revision> version(StateView view, ClusterId id) {
+    private static Optional<Revision> sparesVersion(StateView view, ClusterId id) {
         return view.spares(id).map(ClusterSpares::version);
     }
 
@@ -118,11 +118,11 @@ class SparesController {
      *
      * @throws ProblemException if the cluster does not exist or is not an N+1 cluster
      */
-    private static SpareSnapshot snapshot(StateView view, ClusterId id) {
+    private static SpareSnapshot requireSpareSnapshot(StateView view, ClusterId id) {
         ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(id)
                 .orElseThrow(() ->
                         new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
-        return SpareReconciler.snapshot(
+        return SpareReconciler.toSpareSnapshot(
                         clusterSnapshot, view.now(), view.globalPause().isPresent())
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.WRONG_KIND_OF_CLUSTER,

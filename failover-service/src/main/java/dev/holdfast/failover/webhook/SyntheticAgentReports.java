@@ -53,7 +53,7 @@ public final class SyntheticAgentReports {
         Map<NodeId, AgentReport> reports = new HashMap<>();
         clusterSnapshot.nodes().stream()
                 .map(Node::id)
-                .forEach(node -> builder.report(node).ifPresent(report -> reports.put(node, report)));
+                .forEach(node -> builder.buildReport(node).ifPresent(report -> reports.put(node, report)));
         return reports;
     }
 
@@ -79,12 +79,12 @@ public final class SyntheticAgentReports {
         };
     }
 
-    private Optional<AgentReport> report(NodeId node) {
+    private Optional<AgentReport> buildReport(NodeId node) {
         long epoch = record.fencingToken().epoch();
         Optional<LastWebhookCall> call = Optional.ofNullable(calls.get(node));
         if (call.filter(last -> last.isCompleted(WebhookAction.FENCE, epoch)).isPresent()) {
             return Optional.of(
-                    report(node, Postgres.FENCED, Role.PRIMARY, call.get().fencingToken(), Optional.empty()));
+                    buildReport(node, Postgres.FENCED, Role.PRIMARY, call.get().fencingToken(), Optional.empty()));
         }
         return node.equals(record.primaryState().primary())
                 ? Optional.of(primaryReport(node, call))
@@ -97,12 +97,12 @@ public final class SyntheticAgentReports {
         if (promotion.map(LastWebhookCall::done).orElseGet(this::isKnownActiveInEpoch)) {
             FencingToken acceptedToken =
                     promotion.map(LastWebhookCall::fencingToken).orElseGet(record::fencingToken);
-            return report(node, Postgres.RUNNING, Role.PRIMARY, acceptedToken, Optional.empty());
+            return buildReport(node, Postgres.RUNNING, Role.PRIMARY, acceptedToken, Optional.empty());
         }
         FencingToken older = new FencingToken(epoch - 1, record.fencingToken().step());
         // An unconfirmed primary may already be active, so it is reported as neither a standby nor a running primary.
         Postgres state = record.primaryState().confirmed() ? Postgres.RUNNING : Postgres.STOPPED;
-        return report(node, state, Role.PRIMARY, older, Optional.empty());
+        return buildReport(node, state, Role.PRIMARY, older, Optional.empty());
     }
 
     /**
@@ -135,14 +135,14 @@ public final class SyntheticAgentReports {
         if (isHealthy(node)) {
             Optional<NodeId> upstream =
                     !mustRejoin || rejoined ? Optional.of(record.primaryState().primary()) : Optional.empty();
-            return Optional.of(report(node, Postgres.RUNNING, Role.STANDBY, record.fencingToken(), upstream));
+            return Optional.of(buildReport(node, Postgres.RUNNING, Role.STANDBY, record.fencingToken(), upstream));
         }
         boolean isUnreachable = !mustRejoin
                 || rejoined
                 || call.filter(LastWebhookCall::isBackingOff).isPresent();
         return isUnreachable
                 ? Optional.empty()
-                : Optional.of(report(node, Postgres.STOPPED, Role.STANDBY, record.fencingToken(), Optional.empty()));
+                : Optional.of(buildReport(node, Postgres.STOPPED, Role.STANDBY, record.fencingToken(), Optional.empty()));
     }
 
     private boolean isHealthy(NodeId node) {
@@ -154,7 +154,7 @@ public final class SyntheticAgentReports {
     }
 
     /** A promoted node gets a higher timeline than any earlier primary, so that timelines are never confused. */
-    private AgentReport report(
+    private AgentReport buildReport(
             NodeId node, Postgres state, Role role, FencingToken acceptedToken, Optional<NodeId> upstream) {
         boolean isNew = role == Role.PRIMARY && !record.primaryState().confirmed();
         int timeline = isNew

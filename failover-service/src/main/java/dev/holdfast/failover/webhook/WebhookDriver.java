@@ -75,11 +75,11 @@ public final class WebhookDriver implements ClusterDriver {
         Optional<WebhookSettings> settings =
                 clusterSnapshot.get().cluster().settings().webhook();
         if (node.isPresent() && settings.isPresent()) {
-            give(command, action.get(), node.get(), settings.get(), completionListener);
+            sendCommand(command, action.get(), node.get(), settings.get(), completionListener);
         }
     }
 
-    private void give(
+    private void sendCommand(
             NodeCommand command,
             WebhookAction action,
             Node node,
@@ -87,7 +87,7 @@ public final class WebhookDriver implements ClusterDriver {
             CompletionListener completionListener) {
         if (action.url(settings).isPresent()) {
             client.send(
-                    new WebhookClient.Request(node, action, command.fencingToken(), details(command)),
+                    new WebhookClient.Request(node, action, command.fencingToken(), requestDetails(command)),
                     settings,
                     completionListener);
             return;
@@ -104,7 +104,7 @@ public final class WebhookDriver implements ClusterDriver {
         }
     }
 
-    private static Map<String, String> details(NodeCommand command) {
+    private static Map<String, String> requestDetails(NodeCommand command) {
         if (command instanceof NodeCommand.Fence fence) {
             return Map.of("mode", fence.mode().name());
         }

@@ -80,7 +80,7 @@ class ClientsTest {
     @Test
     void adminStateRequestCarriesVersionUserAndServiceToken() throws IOException {
         List<URI> addresses = List.of(server("region", 200, NODE_VIEW));
-        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         assertThat(client.setAdminState(setAdminStateAction(), "alice").version())
                 .isEqualTo(new Revision(8));
         RecordedRequest request = requests.getFirst();
@@ -95,7 +95,7 @@ class ClientsTest {
     void triesNextReplicaWhenOneIsDownUnresponsiveOrFailing() throws IOException {
         List<URI> addresses =
                 List.of(closedPort(), unresponsiveServer(), server("broken", 503, ""), server("alive", 200, NODE_VIEW));
-        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         client.setAdminState(setAdminStateAction(), "alice");
         client.setAdminState(setAdminStateAction(), "alice");
         assertThat(requests.stream().map(RecordedRequest::server))
@@ -109,7 +109,7 @@ class ClientsTest {
                 {"type":"urn:holdfast:problem:stale-version","title":"t","status":412,"detail":"It is at 9 now.",
                  "code":"stale-version","errors":[]}""";
         List<URI> addresses = List.of(server("first", 412, problem), server("second", 200, NODE_VIEW));
-        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         HttpClientErrorException.class,
@@ -120,7 +120,7 @@ class ClientsTest {
     @Test
     void failsWhenNoReplicaResponds() throws IOException {
         List<URI> addresses = List.of(unresponsiveServer(), closedPort());
-        AdminStateClient client = new AdminStateClient(clients.replicas(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         ResourceAccessException.class,
@@ -131,13 +131,13 @@ class ClientsTest {
     void probesNodeAndQueriesGateway() throws IOException {
         URI health = server("health", 200, PROBE);
         NodeProbeClient probes =
-                new NodeProbeClient(timeout -> clients.replicas(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
+                new NodeProbeClient(timeout -> clients.replicatedClient(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
         assertThat(probes.check(new Action.CheckNode(NODE, Duration.ofSeconds(1), TIMEOUT))
                         .outcome())
                 .isEqualTo(ProbeOutcome.SUCCESS);
         URI gateway = server("gateway", 200, """
                 {"node":"node-1","tableRevision":8,"inTable":true,"takesTraffic":false,"outstanding":2}""");
-        assertThat(clients.service(GatewayNodesApi.class, gateway, TIMEOUT).node(NODE))
+        assertThat(clients.newClient(GatewayNodesApi.class, gateway, TIMEOUT).node(NODE))
                 .isEqualTo(new GatewayNodeView(NODE, new Revision(8), true, false, 2, Optional.empty()));
         assertThat(requests.stream().map(RecordedRequest::line))
                 .containsExactly("POST /api/v1/nodes/node-1/probe", "GET /api/v1/gateway/nodes/node-1");
@@ -215,7 +215,7 @@ class ClientsTest {
     }
 
     private RestartResult restart(URI hook, Duration timeout) {
-        return new RestartHookClient(clients::unauthenticated)
+        return new RestartHookClient(clients::unauthenticatedClient)
                 .call(
                         new OperationId(new UUID(0, 1)),
                         new Action.CallRestartHook(

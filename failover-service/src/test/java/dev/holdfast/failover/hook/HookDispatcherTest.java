@@ -36,7 +36,7 @@ class HookDispatcherTest {
     private HookDispatcher newDispatcher() {
         return new HookDispatcher(
                 new ClusterId("db"),
-                new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticated,
+                new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticatedClient,
                 executor,
                 System::nanoTime,
                 finished::release);

@@ -154,7 +154,7 @@ class OperationPlanTest {
         List<Node> nodes =
                 Stream.of(PRIMARY, STANDBY, THIRD).map(OperationPlanTest::node).toList();
         return ClusterState.ClusterSnapshot.of(
-                new Cluster(ORDERS, declared.settings(), new Revision(1)),
+                new Cluster(ORDERS, declared.toSettings(), new Revision(1)),
                 nodes,
                 nodes.stream().map(OperationPlanTest::healthy).toList(),
                 Optional.of(new ClusterPrimary(

@@ -161,7 +161,7 @@ class OperationTransitionsTest {
         Inputs inputs = new Inputs();
         inputs.adminState = AdminState.MAINTENANCE;
         inputs.operationObservations = OperationObservations.NONE.withChecks(
-                NODE, CheckHistory.NONE.succeeded(START.minusMillis(1)).succeeded(START));
+                NODE, CheckHistory.NONE.withSuccess(START.minusMillis(1)).withSuccess(START));
         assertThat(decide(StepKind.AWAIT_HEALTHY, StepState.RUNNING, inputs).hasChanges())
                 .isFalse();
     }
@@ -269,7 +269,7 @@ class OperationTransitionsTest {
 
             case CHECKS_PASSED ->
                 inputs.operationObservations = OperationObservations.NONE.withChecks(
-                        NODE, CheckHistory.NONE.succeeded(START).succeeded(START.plusSeconds(1)));
+                        NODE, CheckHistory.NONE.withSuccess(START).withSuccess(START.plusSeconds(1)));
             case IS_READY -> inputs.healthy = true;
             case SAFE_TO_STOP, SWITCHED_OVER, IS_REPLICATING -> inputs.primary = stableRecord(OTHER);
             case SWITCHOVER_CANCELED -> {
@@ -345,7 +345,7 @@ class OperationTransitionsTest {
     private static PrimaryRecord restarted(MaintenanceTasks.Restart.State state) {
         MaintenanceTasks.Restart restart =
                 MaintenanceTasks.Restart.requested(new UUID(0, 1).toString(), "alice", START);
-        return unstableRecord(OTHER).with(MaintenanceTasks.NONE.withRestart(NODE, restart.ended(state, "")));
+        return unstableRecord(OTHER).with(MaintenanceTasks.NONE.withRestart(NODE, restart.withFinalState(state, "")));
     }
 
     private static ClusterState.ClusterSnapshot clusterSnapshot(Inputs inputs) {

@@ -66,7 +66,7 @@ final class FakeClusters {
     final InMemoryClusterStateStore store = new InMemoryClusterStateStore(this::now);
     private final Map<NodeId, FakeAgent> agents = new ConcurrentHashMap<>();
     final HookClientFactory web =
-            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticated;
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticatedClient;
     final AgentClientFactory agentClients = address -> agent(new NodeId(address.host()));
 
     /** Returns the store's time: the system time plus the offset. */

@@ -153,7 +153,7 @@ class PrimaryLeaseRenewalTest {
         };
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         new ReconcilerRuntime(clusters.store, clusters.store, "test", System::nanoTime, registry)
-                .controller(new ControllerOptions("test", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)), once)
+                .newController(new ControllerOptions("test", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)), once)
                 .runOnce();
         String outcome = Objects.requireNonNull(registry.get("holdfast.controller.reconciliations")
                 .timer()

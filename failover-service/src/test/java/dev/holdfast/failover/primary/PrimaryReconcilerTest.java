@@ -430,7 +430,7 @@ class PrimaryReconcilerTest {
         SwitchoverRequest request =
                 new SwitchoverRequest(target, Optional.of(fakes.now().plus(delay)), Optional.empty(), Optional.empty());
         change(change -> {
-            FailoverCommands.Outcome outcome = FailoverCommands.schedule(change, DB, request, "me");
+            FailoverCommands.Outcome outcome = FailoverCommands.scheduleSwitchover(change, DB, request, "me");
             assertThat(outcome.rejection()).isEmpty();
             return outcome;
         });

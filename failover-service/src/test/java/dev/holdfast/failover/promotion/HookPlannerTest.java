@@ -65,7 +65,7 @@ class HookPlannerTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        stored = stored.with(next).withHooks(HookPlanner.dueAfter(stored, DECLARED, decision));
+        stored = stored.with(next).withHooks(HookPlanner.planRunsAfter(stored, DECLARED, decision));
     }
 
     private void start(ActiveFailover.Kind kind) {

@@ -264,7 +264,7 @@ class ParameterRolloutTest {
             requested = failoverScenario.record.maintenanceTasks().pendingRestart(B);
         }
         MaintenanceTasks.Restart aborted =
-                requested.get().ended(MaintenanceTasks.Restart.State.ABORTED, "a failover began");
+                requested.get().withFinalState(MaintenanceTasks.Restart.State.ABORTED, "a failover began");
         failoverScenario.record = failoverScenario.record.with(
                 failoverScenario.record.maintenanceTasks().withRestart(B, aborted));
 

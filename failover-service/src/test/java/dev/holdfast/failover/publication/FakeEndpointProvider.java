@@ -35,7 +35,7 @@ public final class FakeEndpointProvider implements EndpointProvider {
     }
 
     @Override
-    public SortedMap<String, SortedSet<String>> content(DesiredEndpoints endpoints) {
+    public SortedMap<String, SortedSet<String>> toContent(DesiredEndpoints endpoints) {
         return PublishedState.content(Map.of(
                 "primary", List.of(endpoints.primary().orElseThrow().toString()),
                 "standbys", endpoints.others().stream().map(Endpoint::toString).toList()));
@@ -54,7 +54,7 @@ public final class FakeEndpointProvider implements EndpointProvider {
     @Override
     public boolean replace(PublishedState expected, DesiredEndpoints endpoints) {
         permits.acquireUninterruptibly();
-        published = new PublishedState(Optional.of(endpoints.version()), content(endpoints), Map.of());
+        published = new PublishedState(Optional.of(endpoints.version()), toContent(endpoints), Map.of());
         primary = endpoints.primary();
         return true;
     }

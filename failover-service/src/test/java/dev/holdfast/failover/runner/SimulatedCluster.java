@@ -201,7 +201,7 @@ public final class SimulatedCluster {
                 time::nanos,
                 meters);
         ReconcilerRuntime runtime = new ReconcilerRuntime(store, store, holder, time::nanos, meters);
-        return runtime.controller(
+        return runtime.newController(
                 new ControllerOptions("operations", 1, TIMINGS.leaseTimeToLive(), TIMINGS.retryDelay()),
                 new OperationEngine(
                         runtime,

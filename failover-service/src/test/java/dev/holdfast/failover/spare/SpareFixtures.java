@@ -41,7 +41,7 @@ final class SpareFixtures {
             new PrimaryTimings(Duration.ofMillis(200), Duration.ofSeconds(2), Duration.ofSeconds(1));
 
     static final HookClientFactory HOOK_CLIENTS =
-            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticated;
+            new HttpClients(RestClient.builder(), Duration.ofSeconds(1), Optional.empty())::unauthenticatedClient;
 
     private SpareFixtures() {}
 

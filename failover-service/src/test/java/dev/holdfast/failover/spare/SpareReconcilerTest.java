@@ -306,7 +306,7 @@ class SpareReconcilerTest {
                         .value())
                 .isOne();
         SparesView view =
-                SparesView.of(SpareReconciler.snapshot(members(), now, false).orElseThrow(), Optional.empty());
+                SparesView.of(SpareReconciler.toSpareSnapshot(members(), now, false).orElseThrow(), Optional.empty());
         assertThat(view.serving()).isOne();
         assertThat(view.required()).isEqualTo(2);
         assertThat(view.shortfall()).isOne();

@@ -117,7 +117,7 @@ class SyntheticAgentReportsTest {
     private FailoverDecision decide() {
         FailoverDecision decision = decider.decide(new FailoverSnapshot(
                 now,
-                WEBHOOK.failover(),
+                WEBHOOK.toFailoverPolicy(),
                 record,
                 verdicts.keySet().stream()
                         .map(node -> new Member(node, new RegionId("eu"), 100, false))

@@ -33,20 +33,20 @@ public final class GatewayMeters {
 
     /** Records a completed request and the node that responded. */
     public void recordRequest(ClusterId cluster, NodeId node, String outcome, long nanos) {
-        timer(new RequestKey(cluster, node.value(), outcome)).record(nanos, TimeUnit.NANOSECONDS);
+        requestTimer(new RequestKey(cluster, node.value(), outcome)).record(nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Records a request that completed without a response from a node. */
     public void recordRequest(ClusterId cluster, String outcome, long nanos) {
-        timer(new RequestKey(cluster, NO_NODE, outcome)).record(nanos, TimeUnit.NANOSECONDS);
+        requestTimer(new RequestKey(cluster, NO_NODE, outcome)).record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private Timer timer(RequestKey key) {
+    private Timer requestTimer(RequestKey key) {
         Timer cached = requests.get(key);
-        return cached != null ? cached : requests.computeIfAbsent(key, this::register);
+        return cached != null ? cached : requests.computeIfAbsent(key, this::registerRequestTimer);
     }
 
-    private Timer register(RequestKey key) {
+    private Timer registerRequestTimer(RequestKey key) {
         return Timer.builder("holdfast.gateway.requests")
                 .description("Duration of client requests, until the end of the response body or WebSocket."
                         + " Outcomes: 1xx to 5xx, other, cancelled, broken, no-response, rejected, cached, stale")

@@ -75,7 +75,7 @@ public final class NodeStatsRegistry implements NodeActivity {
                     boolean unused =
                             stats.outstanding() == 0 && !isRoutedTo(now.cluster(stats.cluster()), stats.node());
                     if (unused) {
-                        totals.addRemoved(stats);
+                        totals.addRemovedNode(stats);
                     }
                     return unused;
                 }));

@@ -29,7 +29,7 @@ final class RegionTrafficTotals {
         }
     }
 
-    void addRemoved(NodeStats node) {
+    void addRemovedNode(NodeStats node) {
         node.region()
                 .ifPresent(region -> removedTotals.merge(new Key(node.cluster(), region), Total.of(node), Total::plus));
     }

@@ -42,7 +42,7 @@ record Candidates(List<Tier> tiers, boolean panic) {
     }
 
     /** Returns the healthy nodes that are not ejected. Ejections are ignored if they would leave no node. */
-    static List<Target> available(Collection<Target> serving, EjectedNodes ejected) {
+    static List<Target> availableTargets(Collection<Target> serving, EjectedNodes ejected) {
         List<Target> healthy = serving.stream().filter(Target::healthy).toList();
         List<Target> available = healthy.stream()
                 .filter(target -> !ejected.contains(target.id()))

@@ -18,8 +18,8 @@ final class ClientRegionLookup {
     private final SortedMap<Integer, Map<ByteBuffer, RegionId>> byLength = new TreeMap<>(Comparator.reverseOrder());
 
     ClientRegionLookup(Map<Subnet, RegionId> regions) {
-        regions.forEach((subnet, region) -> byLength.computeIfAbsent(subnet.length(), length -> new HashMap<>())
-                .put(ByteBuffer.wrap(subnet.prefix()), region));
+        regions.forEach((subnet, region) -> byLength.computeIfAbsent(subnet.prefixLength(), length -> new HashMap<>())
+                .put(ByteBuffer.wrap(subnet.prefixBytes()), region));
     }
 
     /** Returns the region of the most specific subnet that contains the address, or null if there is none. */
@@ -29,7 +29,7 @@ final class ClientRegionLookup {
         for (Map.Entry<Integer, Map<ByteBuffer, RegionId>> subnets : byLength.entrySet()) {
             int length = subnets.getKey();
             RegionId region =
-                    length > bits ? null : subnets.getValue().get(ByteBuffer.wrap(Subnet.prefix(client, length)));
+                    length > bits ? null : subnets.getValue().get(ByteBuffer.wrap(Subnet.prefixBytes(client, length)));
             if (region != null) {
                 return region;
             }

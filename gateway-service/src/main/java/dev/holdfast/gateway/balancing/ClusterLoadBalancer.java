@@ -94,14 +94,14 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
     public Mono<Response<ServiceInstance>> choose(Request request) {
         NodeRequest nodeRequest = request.getContext() instanceof NodeRequest context ? context : NodeRequest.ANY;
         return Mono.fromSupplier(() -> {
-            NodeInstance picked = subset(nodeRequest).pick(nodeRequest);
+            SelectedNode picked = subsetBalancerFor(nodeRequest).pick(nodeRequest);
             return picked == null ? new EmptyResponse() : new DefaultResponse(picked);
         });
     }
 
     /** Returns whether {@link #choose} would currently find an untried node. */
     public boolean hasUntried(NodeRequest nodeRequest) {
-        return subset(nodeRequest).hasUntried(nodeRequest.attempted());
+        return subsetBalancerFor(nodeRequest).hasUntried(nodeRequest.attempted());
     }
 
     /**
@@ -109,13 +109,13 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
      * have capacity again by now.
      */
     public boolean wasAtCapacity(NodeRequest nodeRequest) {
-        return subset(nodeRequest).wasAtCapacity(nodeRequest.attempted());
+        return subsetBalancerFor(nodeRequest).wasAtCapacity(nodeRequest.attempted());
     }
 
     /** Returns whether the request is pinned to {@code target} and that node can still accept requests. */
     public boolean isPinnedTo(NodeRequest nodeRequest, Target target) {
         return (nodeRequest.session() != null || nodeRequest.boundNode() != null)
-                && subset(nodeRequest).isPinnedTo(nodeRequest, target);
+                && subsetBalancerFor(nodeRequest).isPinnedTo(nodeRequest, target);
     }
 
     /**
@@ -123,7 +123,7 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
      * health.
      */
     public boolean isInPanic() {
-        return subset(NodeRequest.ANY).isInPanic();
+        return subsetBalancerFor(NodeRequest.ANY).isInPanic();
     }
 
     /** Shared by all subsets, because a new or long unused subset has not observed when nodes became available. */
@@ -133,24 +133,24 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
             EjectedNodes ejected = balancerContext.outlierDetector().ejectedNodes(cluster);
             Duration time = routed.settings().balancing().slowStart();
             long now = balancerContext.nanoClock().getAsLong();
-            slowStart = slowStart.next(Candidates.available(routed.serving(), ejected), time, now);
+            slowStart = slowStart.withTargets(Candidates.availableTargets(routed.serving(), ejected), time, now);
         }
         return slowStart;
     }
 
-    private SubsetBalancer subset(NodeRequest nodeRequest) {
+    private SubsetBalancer subsetBalancerFor(NodeRequest nodeRequest) {
         RoutingTable table = balancerContext.table().get();
         RoutedCluster routed = table.cluster(cluster);
-        RegionPriorities regions = routed == null ? RegionPriorities.NONE : regions(table, routed, nodeRequest);
+        RegionPriorities regions = routed == null ? RegionPriorities.NONE : regionPriorities(table, routed, nodeRequest);
         if (nodeRequest.labels().isEmpty() && regions.isEmpty()) {
             return defaultSubset;
         }
         SubsetBalancer.SubsetKey subsetKey = new SubsetBalancer.SubsetKey(nodeRequest.labels(), regions);
         SubsetBalancer cached = subsets.get(subsetKey);
-        return cached != null ? cached : newSubset(subsetKey, routed);
+        return cached != null ? cached : newSubsetBalancer(subsetKey, routed);
     }
 
-    private RegionPriorities regions(RoutingTable table, RoutedCluster routed, NodeRequest nodeRequest) {
+    private RegionPriorities regionPriorities(RoutingTable table, RoutedCluster routed, NodeRequest nodeRequest) {
         RegionOrder order = regionOrder(routed);
         List<RegionId> first = order.preferredRegions(
                 nodeRequest.client(), localRegion, balancerContext.nearest().get());
@@ -160,7 +160,7 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
         if (shares.isEmpty() || prefersLocalRegion) {
             return first.isEmpty() ? RegionPriorities.NONE : new RegionPriorities(first, Set.of());
         }
-        return new RegionPriorities(first, deprioritizedRegions(shares, percentile(routed, nodeRequest)));
+        return new RegionPriorities(first, deprioritizedRegions(shares, requestPercentile(routed, nodeRequest)));
     }
 
     /** Returns the regions that receive a request of this percentile only if all other regions lack capacity. */
@@ -172,7 +172,7 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** Returns a value from 0 to 100. With consistent hashing, requests with the same key get the same value. */
-    private double percentile(RoutedCluster routed, NodeRequest nodeRequest) {
+    private double requestPercentile(RoutedCluster routed, NodeRequest nodeRequest) {
         boolean byKey = routed.settings().balancing().policy() == BalancingPolicy.CONSISTENT_HASH;
         return 100
                 * (byKey
@@ -194,7 +194,7 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
     }
 
     /** Creates a subset, and evicts those that no route uses. Routes change rarely, so this is often enough. */
-    private SubsetBalancer newSubset(SubsetBalancer.SubsetKey subsetKey, @Nullable RoutedCluster routed) {
+    private SubsetBalancer newSubsetBalancer(SubsetBalancer.SubsetKey subsetKey, @Nullable RoutedCluster routed) {
         if (subsets.size() >= MAX_SUBSETS) {
             subsets.clear();
         }

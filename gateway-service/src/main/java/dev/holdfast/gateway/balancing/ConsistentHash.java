@@ -67,7 +67,7 @@ final class ConsistentHash implements TargetSelector {
      * scores.
      */
     static double unitHash(long key) {
-        return fraction(mix(~mix(key)));
+        return toUnitInterval(mix(~mix(key)));
     }
 
     /** Returns a second, independent hash, for a further choice among the keys that the first hash selected. */
@@ -77,11 +77,11 @@ final class ConsistentHash implements TargetSelector {
 
     /** Hashes the key and the node to a value between 0 and 1. */
     private static double unitHash(long key, NodeId node) {
-        return fraction(mix(mix(key) + node.value().hashCode()));
+        return toUnitInterval(mix(mix(key) + node.value().hashCode()));
     }
 
     /** Maps the bits to the open interval (0, 1). */
-    private static double fraction(long bits) {
+    private static double toUnitInterval(long bits) {
         return ((bits >>> 11) + 0.5) * 0x1.0p-53;
     }
 

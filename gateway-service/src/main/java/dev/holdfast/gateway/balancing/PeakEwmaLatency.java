@@ -35,11 +35,11 @@ public final class PeakEwmaLatency {
     /** Returns the estimate in nanoseconds, or 0 if it is unknown or has fully decayed. */
     public double estimateAt(long now) {
         long current = state.get();
-        return current == 0 ? 0 : estimate(current) * decayFactor(current, toTicks(now));
+        return current == 0 ? 0 : unpackEstimate(current) * decayFactor(current, toTicks(now));
     }
 
     private static long nextState(long current, long nanos, int tick) {
-        float before = estimate(current);
+        float before = unpackEstimate(current);
         if (current == 0 || nanos >= before) {
             return pack((float) nanos, tick);
         }
@@ -58,7 +58,7 @@ public final class PeakEwmaLatency {
         return (int) (now >> NANOS_TO_TICKS_SHIFT);
     }
 
-    private static float estimate(long state) {
+    private static float unpackEstimate(long state) {
         return Float.intBitsToFloat((int) (state >>> Integer.SIZE));
     }
 

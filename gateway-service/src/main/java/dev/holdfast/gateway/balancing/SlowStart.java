@@ -37,7 +37,7 @@ final class SlowStart {
      *
      * @param duration the slow start duration; zero disables slow start
      */
-    SlowStart next(List<Target> nowAvailable, Duration duration, long now) {
+    SlowStart withTargets(List<Target> nowAvailable, Duration duration, long now) {
         Map<NodeId, Long> starting = new HashMap<>();
         for (Target target : nowAvailable) {
             boolean isNew =

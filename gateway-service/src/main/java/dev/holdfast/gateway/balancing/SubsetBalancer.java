@@ -81,8 +81,8 @@ final class SubsetBalancer {
     }
 
     @Nullable
-    NodeInstance pick(NodeRequest request) {
-        Selection current = selection();
+    SelectedNode pick(NodeRequest request) {
+        Selection current = currentSelection();
         if (current == null) {
             return null;
         }
@@ -91,14 +91,14 @@ final class SubsetBalancer {
                 ? pick(current, request, limit.withinHalfOpenLimit(request.retryable()))
                 : null;
         if (withinLimit != null) {
-            return instance(current, withinLimit, limit.halfOpenLimit(withinLimit, request.retryable()));
+            return toSelectedNode(current, withinLimit, limit.halfOpenLimit(withinLimit, request.retryable()));
         }
         Target picked = pick(current, request, limit.withinConfiguredLimit());
-        return picked == null ? null : instance(current, picked, limit.configuredLimit());
+        return picked == null ? null : toSelectedNode(current, picked, limit.configuredLimit());
     }
 
-    private static NodeInstance instance(Selection current, Target target, int maxRequests) {
-        return new NodeInstance(current.cluster(), target, current.panic(), maxRequests);
+    private static SelectedNode toSelectedNode(Selection current, Target target, int maxRequests) {
+        return new SelectedNode(current.cluster(), target, current.panic(), maxRequests);
     }
 
     private static @Nullable Target pick(Selection current, NodeRequest request, Predicate<Target> hasCapacity) {
@@ -107,20 +107,20 @@ final class SubsetBalancer {
     }
 
     boolean hasUntried(AttemptedNodes attempted) {
-        Selection current = selection();
+        Selection current = currentSelection();
         return current != null
                 && current.tierSelector().hasUntried(attempted, current.limit().withinConfiguredLimit());
     }
 
     boolean wasAtCapacity(AttemptedNodes attempted) {
-        Selection current = selection();
+        Selection current = currentSelection();
         return current != null
                 && current.limit().isLimited()
                 && current.tierSelector().hasUntried(attempted, target -> true);
     }
 
     boolean isPinnedTo(NodeRequest request, Target pinned) {
-        Selection current = selection();
+        Selection current = currentSelection();
         if (current == null) {
             return false;
         }
@@ -131,18 +131,18 @@ final class SubsetBalancer {
     }
 
     boolean isInPanic() {
-        Selection current = selection();
+        Selection current = currentSelection();
         return current != null && current.panic();
     }
 
-    private @Nullable Selection selection() {
+    private @Nullable Selection currentSelection() {
         RoutedCluster routed = balancerContext.table().get().cluster(cluster);
         if (routed == null) {
             return null;
         }
         EjectedNodes ejected = balancerContext.outlierDetector().ejectedNodes(cluster);
         Selection cached = selection;
-        return cached != null && isCurrent(cached, routed, ejected) ? cached : select(routed, ejected);
+        return cached != null && isCurrent(cached, routed, ejected) ? cached : refreshSelection(routed, ejected);
     }
 
     private boolean isCurrent(Selection cached, RoutedCluster routed, EjectedNodes ejected) {
@@ -151,14 +151,14 @@ final class SubsetBalancer {
                         || balancerContext.nanoClock().getAsLong() - cached.validUntil() < 0);
     }
 
-    private synchronized Selection select(RoutedCluster routed, EjectedNodes ejected) {
+    private synchronized Selection refreshSelection(RoutedCluster routed, EjectedNodes ejected) {
         Selection cached = selection;
         if (cached != null && isCurrent(cached, routed, ejected)) {
             return cached;
         }
         Balancing balancing = routed.settings().balancing();
         RoutedCluster subset = routed.withLabels(subsetKey.labels()).withRegionPriorities(subsetKey.regions());
-        List<Target> available = Candidates.available(subset.serving(), ejected);
+        List<Target> available = Candidates.availableTargets(subset.serving(), ejected);
         SlowStart starts = slowStart.get();
         long now = balancerContext.nanoClock().getAsLong();
         Candidates candidates = Candidates.of(subset, starts.applyWeights(available, balancing.slowStart(), now));
@@ -167,7 +167,7 @@ final class SubsetBalancer {
                 routed,
                 ejected,
                 candidates.panic(),
-                tiers(candidates, balancing, cached == null ? null : cached.tierSelector()),
+                buildTierSelector(candidates, balancing, cached == null ? null : cached.tierSelector()),
                 StickySessions.of(cluster, balancing.stickyCookie(), available),
                 new NodeConcurrencyLimit(
                         routed.settings().limits(),
@@ -192,7 +192,7 @@ final class SubsetBalancer {
         }
     }
 
-    private TierSelector tiers(Candidates candidates, Balancing balancing, @Nullable TierSelector previous) {
+    private TierSelector buildTierSelector(Candidates candidates, Balancing balancing, @Nullable TierSelector previous) {
         ZoneAwareRouting.PolicyFactory factory =
                 (targets, before) -> createSelector(balancing.policy(), targets, before);
         // In panic mode the capacity of each zone is unknown.
@@ -200,7 +200,7 @@ final class SubsetBalancer {
         Optional<Locality> locality = preferZone ? balancerContext.locality() : Optional.empty();
         List<TierSelector.Entry> entries = candidates.tiers().stream()
                 .map(tier -> {
-                    TargetSelector before = previous == null ? null : previous.policy(tier.number());
+                    TargetSelector before = previous == null ? null : previous.selectorForTier(tier.number());
                     TargetSelector targetSelector = locality.map(local -> ZoneAwareRouting.of(
                                     tier.targets(), local, before, factory, balancerContext.random()))
                             .orElseGet(() -> factory.create(tier.targets(), before));

@@ -71,7 +71,7 @@ final class TierSelector {
 
     /** Returns the selector of the tier, or null if there is no such tier. */
     @Nullable
-    TargetSelector policy(int tier) {
+    TargetSelector selectorForTier(int tier) {
         for (Entry entry : entries) {
             if (entry.tier().number() == tier) {
                 return entry.targetSelector();

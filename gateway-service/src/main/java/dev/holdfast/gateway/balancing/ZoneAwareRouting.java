@@ -75,7 +75,7 @@ final class ZoneAwareRouting implements TargetSelector {
         });
         return new ZoneAwareRouting(
                 zones,
-                new WeightedChoice(new ArrayList<>(shares(capacity, local).values())),
+                new WeightedChoice(new ArrayList<>(trafficShares(capacity, local).values())),
                 fallback,
                 random);
     }
@@ -85,7 +85,7 @@ final class ZoneAwareRouting implements TargetSelector {
      *
      * @param capacity a positive capacity for each zone, including the local one
      */
-    static Map<Locality, Double> shares(Map<Locality, Double> capacity, Locality local) {
+    static Map<Locality, Double> trafficShares(Map<Locality, Double> capacity, Locality local) {
         double fairShare =
                 capacity.values().stream().mapToDouble(Double::doubleValue).sum() / capacity.size();
         double surplus = capacity.values().stream()

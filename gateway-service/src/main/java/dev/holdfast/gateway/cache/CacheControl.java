@@ -52,7 +52,7 @@ record CacheControl(Map<String, String> directives) {
      *
      * @return empty if the header is absent, empty or malformed, in which case it must be ignored
      */
-    static Optional<CacheControl> targeted(List<String> lines) {
+    static Optional<CacheControl> parseTargeted(List<String> lines) {
         Map<String, String> directives = new HashMap<>();
         String field = String.join(",", lines);
         Matcher member = DICTIONARY_MEMBER.matcher(field);
@@ -106,7 +106,7 @@ record CacheControl(Map<String, String> directives) {
     }
 
     /** Returns empty if the directive is absent, and zero, the safe default, if its value is not a number. */
-    Optional<Duration> seconds(String directive) {
+    Optional<Duration> durationOf(String directive) {
         return Optional.ofNullable(directives.get(directive)).map(CacheControl::parseSeconds);
     }
 

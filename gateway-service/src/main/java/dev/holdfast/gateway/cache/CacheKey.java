@@ -34,7 +34,7 @@ record CacheKey(ClusterId cluster, Revision purgeRevision, String origin, String
         if (trusted) {
             PROXY_HEADERS.forEach(name -> origin.append(' ').append(headers.getFirst(name)));
         }
-        return new CacheKey(cluster, purgeRevision, origin.toString(), RequestTarget.forwarded(request));
+        return new CacheKey(cluster, purgeRevision, origin.toString(), RequestTarget.forwardedTarget(request));
     }
 
     /** Returns the approximate memory usage in bytes. */

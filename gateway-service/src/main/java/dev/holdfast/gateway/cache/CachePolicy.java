@@ -76,7 +76,7 @@ final class CachePolicy {
      * @param received arrival time, used if the response has no {@code Date}
      */
     static Optional<Freshness> freshness(HttpHeaders request, int status, HttpHeaders response, Instant received) {
-        CacheControl control = control(response);
+        CacheControl control = effectiveCacheControl(response);
         if (!CACHEABLE_STATUSES.contains(status)
                 || control.has("no-store")
                 || control.has("private")
@@ -85,7 +85,7 @@ final class CachePolicy {
                 || (request.containsHeader(HttpHeaders.AUTHORIZATION) && !isSharedDespiteAuthorization(control))) {
             return Optional.empty();
         }
-        Optional<Duration> declared = lifetime(control, response, received);
+        Optional<Duration> declared = freshnessLifetime(control, response, received);
         boolean hasValidator =
                 response.containsHeader(HttpHeaders.ETAG) || response.containsHeader(HttpHeaders.LAST_MODIFIED);
         boolean allowed = declared.isPresent() || control.has("public") || control.has("no-cache");
@@ -99,36 +99,36 @@ final class CachePolicy {
     }
 
     /** Returns the directives for this cache: a valid {@code CDN-Cache-Control} replaces {@code Cache-Control} (RFC 9213). */
-    static CacheControl control(HttpHeaders response) {
-        return targeted(response).orElseGet(() -> CacheControl.of(response.getOrEmpty(HttpHeaders.CACHE_CONTROL)));
+    static CacheControl effectiveCacheControl(HttpHeaders response) {
+        return cdnCacheControl(response).orElseGet(() -> CacheControl.of(response.getOrEmpty(HttpHeaders.CACHE_CONTROL)));
     }
 
-    private static Optional<CacheControl> targeted(HttpHeaders response) {
-        return CacheControl.targeted(response.getOrEmpty("CDN-Cache-Control"));
+    private static Optional<CacheControl> cdnCacheControl(HttpHeaders response) {
+        return CacheControl.parseTargeted(response.getOrEmpty("CDN-Cache-Control"));
     }
 
     /** Returns the response's age on arrival, as reported by upstream caches. */
-    static Duration age(HttpHeaders response) {
+    static Duration parseAge(HttpHeaders response) {
         return Optional.ofNullable(response.getFirst(HttpHeaders.AGE))
-                .flatMap(age -> CacheControl.of(List.of("age=" + age)).seconds("age"))
+                .flatMap(age -> CacheControl.of(List.of("age=" + age)).durationOf("age"))
                 .orElse(Duration.ZERO);
     }
 
-    private static Optional<Duration> lifetime(CacheControl control, HttpHeaders response, Instant received) {
-        return control.seconds("s-maxage")
-                .or(() -> control.seconds("max-age"))
+    private static Optional<Duration> freshnessLifetime(CacheControl control, HttpHeaders response, Instant received) {
+        return control.durationOf("s-maxage")
+                .or(() -> control.durationOf("max-age"))
                 .or(() -> Optional.ofNullable(response.get(HttpHeaders.EXPIRES))
-                        .filter(expires -> targeted(response).isEmpty())
+                        .filter(expires -> cdnCacheControl(response).isEmpty())
                         // Repeated headers join to an invalid date, which means stale (RFC 9111, section 4.2.1).
-                        .map(expires -> between(date(response).orElse(received), String.join(", ", expires))));
+                        .map(expires -> timeUntilExpires(parseDateHeader(response).orElse(received), String.join(", ", expires))));
     }
 
-    private static Optional<Instant> date(HttpHeaders response) {
+    private static Optional<Instant> parseDateHeader(HttpHeaders response) {
         return Optional.ofNullable(response.getFirst(HttpHeaders.DATE)).flatMap(CachePolicy::parseDate);
     }
 
     /** An invalid date, such as 0, means that the response has already expired. */
-    private static Duration between(Instant date, String expires) {
+    private static Duration timeUntilExpires(Instant date, String expires) {
         return parseDate(expires)
                 .map(end -> Duration.between(date, end))
                 .filter(Duration::isPositive)
@@ -156,8 +156,8 @@ final class CachePolicy {
         boolean onlyIfExplicit = control.has("s-maxage") || !(lifetime.isPositive() || control.has("public"));
         return new Freshness(
                 lifetime,
-                control.seconds("stale-while-revalidate").orElse(Duration.ZERO),
-                control.seconds("stale-if-error")
+                control.durationOf("stale-while-revalidate").orElse(Duration.ZERO),
+                control.durationOf("stale-if-error")
                         .or(() -> onlyIfExplicit ? Optional.of(Duration.ZERO) : Optional.empty()));
     }
 

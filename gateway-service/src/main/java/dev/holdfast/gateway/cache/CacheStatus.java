@@ -26,17 +26,17 @@ final class CacheStatus {
     private CacheStatus() {}
 
     /** Describes a cache hit. The TTL is negative if the response is stale. */
-    static String hit(Duration ttl) {
+    static String formatHit(Duration ttl) {
         return CACHE + "; hit; ttl=" + ttl.toSeconds();
     }
 
     /** Describes a cached response that a node has revalidated. */
-    static String validated(ForwardReason reason, Duration ttl) {
+    static String formatRevalidated(ForwardReason reason, Duration ttl) {
         return CACHE + "; fwd=" + reason.token + "; fwd-status=304; ttl=" + ttl.toSeconds();
     }
 
     /** Describes a response that was forwarded from a node. */
-    static String forwarded(ForwardReason reason, boolean stored) {
+    static String formatForwarded(ForwardReason reason, boolean stored) {
         return CACHE + "; fwd=" + reason.token + (stored ? "; stored" : "");
     }
 }

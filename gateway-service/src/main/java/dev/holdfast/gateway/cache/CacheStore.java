@@ -134,13 +134,13 @@ final class CacheStore implements BodyCopier.MemoryBudget {
     }
 
     /** Returns whether a body of this length in bytes is small enough to cache. */
-    boolean fitsEntry(long length) {
+    boolean fitsInEntry(long length) {
         return length <= limits.maxEntrySize().toBytes();
     }
 
     @Override
     public boolean tryReserve(int length, int additional) {
-        if (!fitsEntry((long) length + additional)) {
+        if (!fitsInEntry((long) length + additional)) {
             return false;
         }
         if (bufferedBytes.addAndGet(additional) <= limits.size().toBytes()) {

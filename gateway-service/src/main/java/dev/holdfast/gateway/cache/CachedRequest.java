@@ -68,7 +68,7 @@ final class CachedRequest {
         this.incoming = incoming;
         this.settings = settings;
         ServerHttpRequest request = incoming.exchange().getRequest();
-        this.key = cache.key(request, incoming.match());
+        this.key = cache.cacheKey(request, incoming.match());
         this.headers = request.getHeaders();
         this.head = request.getMethod().equals(HttpMethod.HEAD);
         this.startedAt = now();
@@ -155,7 +155,7 @@ final class CachedRequest {
             return fetched;
         }
         if (usability == Usability.STALE_WHILE_REVALIDATE && !head) {
-            trySelect(ResponseSource.CACHE);
+            trySelectSource(ResponseSource.CACHE);
             var _ = fetched.subscribe(nothing -> {}, e -> log.debug("Background revalidation of {} failed", key, e));
             return serveCached(cached);
         }
@@ -171,13 +171,13 @@ final class CachedRequest {
                 .then(Mono.defer(() -> isServedFromCache() ? Mono.<Void>never() : Mono.empty()))
                 .onErrorResume(e -> {
                     log.debug("Revalidation of {} failed", key, e);
-                    if (trySelect(ResponseSource.CACHE)) {
+                    if (trySelectSource(ResponseSource.CACHE)) {
                         return serveCached(cached);
                     }
                     return isServedFromCache() ? Mono.never() : Mono.error(e);
                 });
         Mono<Void> onTimeout = Mono.delay(maxWait(), cache.clocks().timer())
-                .flatMap(tick -> trySelect(ResponseSource.CACHE) ? serveCached(cached) : Mono.never());
+                .flatMap(tick -> trySelectSource(ResponseSource.CACHE) ? serveCached(cached) : Mono.never());
         return Mono.firstWithSignal(fromNode, onTimeout).doOnCancel(() -> inFlight.cancel(true));
     }
 
@@ -185,14 +185,14 @@ final class CachedRequest {
         return source.get() == ResponseSource.CACHE;
     }
 
-    private boolean trySelect(ResponseSource candidate) {
+    private boolean trySelectSource(ResponseSource candidate) {
         return source.compareAndSet(null, candidate);
     }
 
     private Mono<Void> serveCached(CachedResponse cached) {
         Duration remaining = remainingTtl(cached);
         String outcome = remaining.isPositive() ? "cached" : "stale";
-        return write(cached, CacheStatus.hit(remaining))
+        return write(cached, CacheStatus.formatHit(remaining))
                 .doFinally(signal ->
                         cache.meters().recordRequest(incoming.match().cluster().id(), outcome, now() - startedAt));
     }
@@ -300,11 +300,11 @@ final class CachedRequest {
                     CachePolicy.revalidatedHeaders(old.headers(), getHeaders()), old.status(), old.body());
             updateCache(revalidated);
             CachedResponse current = revalidated.orElse(old);
-            if (!trySelect(ResponseSource.NODE)) {
+            if (!trySelectSource(ResponseSource.NODE)) {
                 return Mono.empty();
             }
             applyClientHeadersOnCommit();
-            return write(current, CacheStatus.validated(forwardReason(), remainingTtl(current)));
+            return write(current, CacheStatus.formatRevalidated(forwardReason(), remainingTtl(current)));
         }
 
         /** Applies client-specific headers last, after the response's own headers have been set. */
@@ -318,7 +318,7 @@ final class CachedRequest {
                 return false;
             }
             boolean cacheable = !isStreamed()
-                    && cache.store().fitsEntry(getHeaders().getContentLength())
+                    && cache.store().fitsInEntry(getHeaders().getContentLength())
                     && freshness(getHeaders(), status()).isPresent();
             if (!cacheable) {
                 updateCache(Optional.empty());
@@ -335,7 +335,7 @@ final class CachedRequest {
         }
 
         private Mono<Void> forwardToClient(Flux<DataBuffer> body, boolean caching) {
-            if (!trySelect(ResponseSource.NODE)) {
+            if (!trySelectSource(ResponseSource.NODE)) {
                 return caching
                         ? body.doOnNext(DataBufferUtils::release).then()
                         : Mono.error(new DiscardedResponseException(status()));
@@ -344,7 +344,7 @@ final class CachedRequest {
             ServerHttpResponse clientResponse = incoming.exchange().getResponse();
             clientResponse.setRawStatusCode(status());
             clientResponse.getHeaders().addAll(getHeaders());
-            clientResponse.getHeaders().add(CacheStatus.HEADER, CacheStatus.forwarded(forwardReason(), caching));
+            clientResponse.getHeaders().add(CacheStatus.HEADER, CacheStatus.formatForwarded(forwardReason(), caching));
             return isStreamed()
                     ? clientResponse.writeAndFlushWith(body.map(Flux::just))
                     : clientResponse.writeWith(body);
@@ -380,7 +380,7 @@ final class CachedRequest {
                             body,
                             CachePolicy.varyValues(CachePolicy.varyHeaders(response), headers),
                             freshness,
-                            requestedAt - CachePolicy.age(getHeaders()).toNanos()));
+                            requestedAt - CachePolicy.parseAge(getHeaders()).toNanos()));
         }
     }
 

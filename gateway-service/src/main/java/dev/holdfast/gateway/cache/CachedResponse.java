@@ -68,7 +68,7 @@ final class CachedResponse {
                         .allMatch(selected ->
                                 request.getOrEmpty(selected.getKey()).equals(selected.getValue()))
                 && (!request.containsHeader(HttpHeaders.AUTHORIZATION)
-                        || CachePolicy.isSharedDespiteAuthorization(CachePolicy.control(headers)));
+                        || CachePolicy.isSharedDespiteAuthorization(CachePolicy.effectiveCacheControl(headers)));
     }
 
     /** Returns the names of the request headers that this response depends on. */

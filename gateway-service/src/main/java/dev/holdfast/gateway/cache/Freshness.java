@@ -32,10 +32,10 @@ record Freshness(Duration lifetime, Duration whileRevalidate, Optional<Duration>
     Usability usability(Duration age, CacheControl request, Duration clusterIfError) {
         Duration stale = age.minus(lifetime);
         boolean wantsNewer = request.has("no-cache")
-                || request.seconds("max-age")
+                || request.durationOf("max-age")
                         .filter(maxAge -> age.compareTo(maxAge) > 0)
                         .isPresent()
-                || request.seconds("min-fresh")
+                || request.durationOf("min-fresh")
                         .filter(minFresh -> stale.plus(minFresh).isPositive())
                         .isPresent();
         if (!wantsNewer && stale.isNegative()) {

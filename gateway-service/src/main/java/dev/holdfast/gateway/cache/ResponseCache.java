@@ -65,7 +65,7 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
                 .register(registry);
     }
 
-    CacheKey key(ServerHttpRequest request, RouteMatch match) {
+    CacheKey cacheKey(ServerHttpRequest request, RouteMatch match) {
         ClusterId cluster = match.cluster().id();
         return CacheKey.of(
                 cluster,
@@ -137,7 +137,7 @@ public final class ResponseCache implements ForwardingStage, Consumer<ClusterSta
 
     /** Invalidates the URI before the client sees the response, so later requests miss (RFC 9111, section 4.4). */
     private void invalidateOnSuccess(ServerWebExchange exchange, RouteMatch match) {
-        CacheKey key = key(exchange.getRequest(), match);
+        CacheKey key = cacheKey(exchange.getRequest(), match);
         exchange.getResponse().beforeCommit(() -> {
             var status = exchange.getResponse().getStatusCode();
             if (status == null || !status.isError()) {

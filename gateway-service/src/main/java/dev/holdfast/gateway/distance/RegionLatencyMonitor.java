@@ -65,17 +65,17 @@ public final class RegionLatencyMonitor implements AutoCloseable {
             return time.isPresent() && consecutiveFailures < UNREACHABLE_THRESHOLD;
         }
 
-        private RegionLatency next(Optional<Duration> measured) {
+        private RegionLatency withMeasurement(Optional<Duration> measured) {
             double nowLost = measured.isPresent() ? 0 : 1;
             return new RegionLatency(
                     measured.map(now ->
-                                    time.map(before -> smoothed(before, now)).orElse(now))
+                                    time.map(before -> movingAverage(before, now)).orElse(now))
                             .or(() -> time),
                     measured.isPresent() ? 0 : consecutiveFailures + 1,
                     loss * (1 - LOSS_SMOOTHING) + nowLost * LOSS_SMOOTHING);
         }
 
-        private static Duration smoothed(Duration before, Duration now) {
+        private static Duration movingAverage(Duration before, Duration now) {
             return Duration.ofNanos(
                     (long) (before.toNanos() * (1 - LATENCY_SMOOTHING) + now.toNanos() * LATENCY_SMOOTHING));
         }
@@ -102,7 +102,7 @@ public final class RegionLatencyMonitor implements AutoCloseable {
     }
 
     /** Returns the reachable regions, nearest first. */
-    public List<RegionId> nearest() {
+    public List<RegionId> nearestRegions() {
         return nearest;
     }
 
@@ -130,14 +130,14 @@ public final class RegionLatencyMonitor implements AutoCloseable {
                     .min(naturalOrder());
             measured.put(
                     region,
-                    latencies.getOrDefault(region, RegionLatency.UNKNOWN).next(time));
+                    latencies.getOrDefault(region, RegionLatency.UNKNOWN).withMeasurement(time));
         });
         latencies = Map.copyOf(measured);
         Map<RegionId, Duration> times = new HashMap<>();
         measured.forEach((region, latency) ->
                 latency.time().filter(_ -> latency.isReachable()).ifPresent(time -> times.put(region, time)));
         List<RegionId> before = nearest;
-        nearest = RegionRanking.next(before, times);
+        nearest = RegionRanking.rerank(before, times);
         if (!nearest.equals(before)) {
             log.info("Regions by latency, nearest first: {}", nearest);
         }
@@ -150,18 +150,18 @@ public final class RegionLatencyMonitor implements AutoCloseable {
     private Map<RegionId, Set<Endpoint>> probeTargets() {
         Map<RegionId, Set<Endpoint>> nodes = new HashMap<>();
         List<Map<RegionId, List<Endpoint>>> serving = table.get().clusters().stream()
-                .map(cluster -> cluster.addresses(true))
+                .map(cluster -> cluster.addressesByRegion(true))
                 .toList();
-        serving.forEach(cluster -> cluster.forEach((region, addresses) -> add(nodes, region, addresses.subList(0, 1))));
-        serving.forEach(cluster -> cluster.forEach((region, addresses) -> add(nodes, region, addresses)));
+        serving.forEach(cluster -> cluster.forEach((region, addresses) -> addAddresses(nodes, region, addresses.subList(0, 1))));
+        serving.forEach(cluster -> cluster.forEach((region, addresses) -> addAddresses(nodes, region, addresses)));
         table.get()
                 .clusters()
                 .forEach(cluster ->
-                        cluster.addresses(false).forEach((region, addresses) -> add(nodes, region, addresses)));
+                        cluster.addressesByRegion(false).forEach((region, addresses) -> addAddresses(nodes, region, addresses)));
         return nodes.size() > 1 ? nodes : Map.of();
     }
 
-    private static void add(Map<RegionId, Set<Endpoint>> nodes, RegionId region, List<Endpoint> addresses) {
+    private static void addAddresses(Map<RegionId, Set<Endpoint>> nodes, RegionId region, List<Endpoint> addresses) {
         nodes.computeIfAbsent(region, _ -> new LinkedHashSet<>()).addAll(addresses);
     }
 

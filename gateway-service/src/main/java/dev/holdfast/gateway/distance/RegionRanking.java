@@ -26,7 +26,7 @@ final class RegionRanking {
      *     predecessor
      * @param latencies the current latency of each known region
      */
-    static List<RegionId> next(List<RegionId> before, Map<RegionId, Duration> latencies) {
+    static List<RegionId> rerank(List<RegionId> before, Map<RegionId, Duration> latencies) {
         List<RegionId> ranking = new ArrayList<>(before);
         ranking.retainAll(latencies.keySet());
         latencies.entrySet().stream()

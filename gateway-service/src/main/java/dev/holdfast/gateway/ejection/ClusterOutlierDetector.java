@@ -42,7 +42,7 @@ final class ClusterOutlierDetector {
         this.nanoClock = nanoClock;
     }
 
-    EjectedNodes ejectedAt(long now) {
+    EjectedNodes ejectedNodesAt(long now) {
         EjectedNodes current = ejected;
         return current.hasExpiredAt(now) ? removeExpired(now) : current;
     }
@@ -84,7 +84,7 @@ final class ClusterOutlierDetector {
         }
         // An ejected node may still respond, and its half-open period has not started yet.
         state.tracking =
-                halfOpen || ejected.contains(node) || state.window.recent().failures() > 0;
+                halfOpen || ejected.contains(node) || state.window.recentCounts().failures() > 0;
     }
 
     synchronized boolean recordFailure(
@@ -99,7 +99,7 @@ final class ClusterOutlierDetector {
         state.consecutiveFailures += kind.isOutage() ? 1 : 0;
         state.consecutiveRefusals = kind == FailureKind.REFUSED ? state.consecutiveRefusals + 1 : 0;
         state.window.recordOutcome(kind);
-        EjectedNodes current = ejectedAt(now);
+        EjectedNodes current = ejectedNodesAt(now);
         Target target = routed.serving(node);
         if (target == null || !target.healthy() || current.contains(node)) {
             return false;
@@ -109,7 +109,7 @@ final class ClusterOutlierDetector {
                 ? 0
                 : EjectionDecider.decayedEjectionCount(
                         settings, state.ejections, Duration.ofNanos(now - state.lastEnd));
-        EjectionDecider.Input input = facts(routed, node, state, earlier, kind, now);
+        EjectionDecider.Input input = ejectionInput(routed, node, state, earlier, kind, now);
         Optional<Duration> decided = EjectionDecider.decide(settings, input);
         decided.ifPresent(time -> {
             state.ejections = earlier + 1;
@@ -128,13 +128,13 @@ final class ClusterOutlierDetector {
         return decided.isPresent();
     }
 
-    private EjectionDecider.Input facts(
+    private EjectionDecider.Input ejectionInput(
             RoutedCluster routed, NodeId node, NodeFailureState state, int earlier, FailureKind last, long now) {
         int alreadyEjected = 0;
         int others = 0;
         int othersPercent = 0;
         // A busy node is evaluated on its last second, so that a persistent failure ejects it quickly.
-        FailureRateWindow.Counts lastSecond = state.lastSecond(now);
+        FailureRateWindow.Counts lastSecond = state.lastSecondCounts(now);
         boolean useLastSecond = lastSecond.requests() >= BUSY_NODE_REQUESTS;
         for (Target target : routed.serving()) {
             if (ejected.contains(target.id())) {
@@ -148,7 +148,7 @@ final class ClusterOutlierDetector {
                 last,
                 state.consecutiveFailures,
                 state.consecutiveRefusals,
-                useLastSecond ? lastSecond : state.inWindow(now),
+                useLastSecond ? lastSecond : state.windowCounts(now),
                 others == 0 ? 0 : othersPercent / others,
                 ejected.isHalfOpen(node));
         return new EjectionDecider.Input(stats, earlier, routed.serving().size(), alreadyEjected, others);
@@ -207,17 +207,17 @@ final class ClusterOutlierDetector {
          *     the busiest node
          */
         private int failurePercent(boolean useLastSecond, long now) {
-            int windowPercent = inWindow(now).failurePercent();
-            return useLastSecond ? Math.max(lastSecond(now).failurePercent(), windowPercent) : windowPercent;
+            int windowPercent = windowCounts(now).failurePercent();
+            return useLastSecond ? Math.max(lastSecondCounts(now).failurePercent(), windowPercent) : windowPercent;
         }
 
-        private FailureRateWindow.Counts lastSecond(long now) {
-            return window.lastSecond()
+        private FailureRateWindow.Counts lastSecondCounts(long now) {
+            return window.lastSecondCounts()
                     .plusSuccesses(priorSuccesses.countAfter(now - FailureRateWindow.SHORT_WINDOW.toNanos()));
         }
 
-        private FailureRateWindow.Counts inWindow(long now) {
-            return window.recent().plusSuccesses(priorSuccesses.countAfter(now - FailureRateWindow.WINDOW.toNanos()));
+        private FailureRateWindow.Counts windowCounts(long now) {
+            return window.recentCounts().plusSuccesses(priorSuccesses.countAfter(now - FailureRateWindow.WINDOW.toNanos()));
         }
     }
 

@@ -94,11 +94,11 @@ final class FailureRateWindow {
     }
 
     /** Returns the counts within {@link #WINDOW}. */
-    Counts recent() {
+    Counts recentCounts() {
         return counts(recent);
     }
 
-    Counts lastSecond() {
+    Counts lastSecondCounts() {
         return counts(lastSecond);
     }
 

@@ -29,7 +29,7 @@ public final class OutlierDetector {
     /** Returns the currently ejected nodes. The same instance is returned until a node is ejected or returns. */
     public EjectedNodes ejectedNodes(ClusterId cluster) {
         ClusterOutlierDetector detector = clusters.get(cluster);
-        return detector == null ? EjectedNodes.NONE : detector.ejectedAt(nanoClock.getAsLong());
+        return detector == null ? EjectedNodes.NONE : detector.ejectedNodesAt(nanoClock.getAsLong());
     }
 
     /** Records a successful request. */

@@ -90,19 +90,19 @@ public final class FaultInjection implements ForwardingStage, Consumer<ClusterSt
             if (fault.abort().isEmpty()) {
                 return next.forward(exchange, match);
             }
-            count(cluster, "abort");
+            countFault(cluster, "abort");
             return abort(exchange.getResponse(), fault.abort().get());
         });
         if (fault.delay().isEmpty()) {
             return afterDelay;
         }
-        count(cluster, "delay");
+        countFault(cluster, "delay");
         return Mono.delay(fault.delay().get(), clocks.timer()).then(afterDelay);
     }
 
     private boolean isExpired(ActiveFault active) {
         return clocks.nano().getAsLong() - active.firstSeenAt()
-                        >= active.fault().length().toNanos()
+                        >= active.fault().duration().toNanos()
                 || !clocks.wall().instant().isBefore(active.fault().until());
     }
 
@@ -114,7 +114,7 @@ public final class FaultInjection implements ForwardingStage, Consumer<ClusterSt
         return response.setComplete();
     }
 
-    private void count(ClusterId cluster, String fault) {
+    private void countFault(ClusterId cluster, String fault) {
         Counter.builder("holdfast.gateway.faults")
                 .description("Requests affected by fault injection. Faults: delay, abort (not counted as requests)")
                 .tag("cluster", cluster.value())

@@ -55,7 +55,7 @@ final class AdmissionFilter implements GlobalFilter, Ordered {
         Runnable onResponseStart = () -> {
             if (pending.compareAndSet(true, false)) {
                 recordLatency(request, admission);
-                admission.releasePending();
+                admission.decrementPendingCount();
             }
         };
         return Mono.defer(() -> {

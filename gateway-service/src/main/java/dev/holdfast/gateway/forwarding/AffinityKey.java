@@ -16,12 +16,12 @@ final class AffinityKey {
      */
     static long of(ServerHttpRequest request, Optional<HashKey> configured) {
         return configured
-                .flatMap(key -> value(request, key))
+                .flatMap(key -> extract(request, key))
                 .orElseGet(() -> ClientAddress.of(request).getHostAddress())
                 .hashCode();
     }
 
-    private static Optional<String> value(ServerHttpRequest request, HashKey key) {
+    private static Optional<String> extract(ServerHttpRequest request, HashKey key) {
         return key.header()
                 .map(name -> request.getHeaders().getFirst(name))
                 .or(() -> key.cookie()

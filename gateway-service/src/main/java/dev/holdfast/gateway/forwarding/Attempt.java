@@ -4,7 +4,7 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.C
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.CLIENT_RESPONSE_CONN_ATTR;
 
 import dev.holdfast.gateway.activity.NodeStats;
-import dev.holdfast.gateway.balancing.NodeInstance;
+import dev.holdfast.gateway.balancing.SelectedNode;
 import dev.holdfast.model.topology.NodeProtocol;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -47,7 +47,7 @@ final class Attempt implements ResponseHandler.Listener {
     private static final AttributeKey<Boolean> USED = AttributeKey.valueOf(Attempt.class, "used");
 
     private final ForwardedRequest request;
-    private final NodeInstance node;
+    private final SelectedNode node;
     private final NodeStats nodeStats;
     private final Sinks.Empty<Void> continued = Sinks.empty();
     private final long startedAt;
@@ -66,7 +66,7 @@ final class Attempt implements ResponseHandler.Listener {
     private record UpstreamResponse(HttpClientResponse head, Connection connection) {}
 
     /** Creates an attempt, which counts as in flight until {@link #end}. */
-    Attempt(ForwardedRequest request, NodeInstance node, NodeStats nodeStats, long startedAt) {
+    Attempt(ForwardedRequest request, SelectedNode node, NodeStats nodeStats, long startedAt) {
         this.request = request;
         this.node = node;
         this.nodeStats = nodeStats;
@@ -79,11 +79,11 @@ final class Attempt implements ResponseHandler.Listener {
                 + node.target().address();
     }
 
-    NodeInstance node() {
+    SelectedNode node() {
         return node;
     }
 
-    NodeStats nodeRecord() {
+    NodeStats nodeStats() {
         return nodeStats;
     }
 
@@ -134,7 +134,7 @@ final class Attempt implements ResponseHandler.Listener {
     }
 
     /** Completes when the node has sent 100 Continue. */
-    Mono<Void> continued() {
+    Mono<Void> awaitContinue() {
         return continued.asMono();
     }
 

@@ -53,8 +53,8 @@ public final class AttemptRecorder {
     void recordSuccess(ForwardedRequest request, Attempt attempt) {
         long now = nanoClock.getAsLong();
         long waited = now - request.nodeWaitStart(attempt);
-        attempt.nodeRecord().markResponded(now);
-        attempt.nodeRecord().recordResponse(waited, attempt.status().is5xxServerError());
+        attempt.nodeStats().markResponded(now);
+        attempt.nodeStats().recordResponse(waited, attempt.status().is5xxServerError());
         if (attempt.status().is5xxServerError()) {
             recordNotRetried(request);
             recordServerError(request, attempt, waited, now);
@@ -63,7 +63,7 @@ public final class AttemptRecorder {
         // This node served the request, so the failures of earlier attempts were specific to their nodes.
         request.takeDeferredFailures()
                 .forEach(earlier -> recordForEjection(request, earlier.attempt(), FailureKind.FAILED, earlier.kind()));
-        attempt.nodeRecord().recordLatency(waited, now);
+        attempt.nodeStats().recordLatency(waited, now);
         request.forwardingState().hedgeDelayEstimator().recordLatency(waited);
         if (isSlow(request, waited)) {
             meters.recordAttemptFailure(
@@ -77,8 +77,8 @@ public final class AttemptRecorder {
 
     /** A fast error says nothing about the node's normal latency, so only a slow one updates the estimate. */
     private void recordServerError(ForwardedRequest request, Attempt attempt, long waited, long now) {
-        if (waited > attempt.nodeRecord().latency(now)) {
-            attempt.nodeRecord().recordLatency(waited, now);
+        if (waited > attempt.nodeStats().latency(now)) {
+            attempt.nodeStats().recordLatency(waited, now);
         }
         meters.recordAttemptFailure(
                 request.cluster().id(), attempt.node().target().id(), ERROR);
@@ -95,7 +95,7 @@ public final class AttemptRecorder {
     }
 
     private void recordForEjection(ForwardedRequest request, Attempt attempt, FailureKind failureKind, String kind) {
-        attempt.nodeRecord().recordFailure(new ObservedFailure(clock.instant(), kind));
+        attempt.nodeStats().recordFailure(new ObservedFailure(clock.instant(), kind));
         NodeId node = attempt.node().target().id();
         RoutedCluster current = table.get().cluster(request.cluster().id());
         if (current != null && outlierDetector.recordFailure(current, node, failureKind)) {
@@ -105,7 +105,7 @@ public final class AttemptRecorder {
 
     /** Records a failed attempt. A slow attempt is not a failure of a node that responded to other requests meanwhile. */
     void recordFailure(ForwardedRequest request, Attempt attempt, AttemptFailure failure) {
-        boolean responsive = failure.isSlow() && attempt.nodeRecord().hasRespondedSince(request.nodeWaitStart(attempt));
+        boolean responsive = failure.isSlow() && attempt.nodeStats().hasRespondedSince(request.nodeWaitStart(attempt));
         recordFailure(request, attempt, failure, responsive, false);
     }
 
@@ -131,7 +131,7 @@ public final class AttemptRecorder {
             AttemptFailure failure,
             boolean responsive,
             boolean headersTimedOut) {
-        NodeStats nodeRecord = attempt.nodeRecord();
+        NodeStats nodeRecord = attempt.nodeStats();
         meters.recordAttemptFailure(
                 request.cluster().id(), attempt.node().target().id(), failure.tag());
         long now = nanoClock.getAsLong();
@@ -179,8 +179,8 @@ public final class AttemptRecorder {
     void recordClientDisconnect(ForwardedRequest request, Attempt attempt) {
         long now = nanoClock.getAsLong();
         long waited = now - request.nodeWaitStart(attempt);
-        if (!request.isWaitingForClient() && waited > attempt.nodeRecord().latency(now)) {
-            attempt.nodeRecord().recordLatency(waited, now);
+        if (!request.isWaitingForClient() && waited > attempt.nodeStats().latency(now)) {
+            attempt.nodeStats().recordLatency(waited, now);
         }
     }
 }

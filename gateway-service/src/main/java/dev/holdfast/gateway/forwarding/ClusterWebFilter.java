@@ -65,7 +65,7 @@ final class ClusterWebFilter implements WebFilter, Ordered {
         this.registry = registry;
         this.context = context;
         this.pipeline = stages.reversed().stream()
-                .reduce(this::forwardToNodes, (next, stage) -> stage.before(next), (one, other) -> other);
+                .reduce(this::forwardToNodes, (next, stage) -> stage.prependTo(next), (one, other) -> other);
     }
 
     /** Runs after all other web filters. A request without a route continues to the 404 handler. */
@@ -100,7 +100,7 @@ final class ClusterWebFilter implements WebFilter, Ordered {
         if (forwarded == null) {
             return false;
         }
-        String path = RequestTarget.encoded(forwarded.split("\\?", 2)[0]);
+        String path = RequestTarget.percentEncode(forwarded.split("\\?", 2)[0]);
         if (!DOT_SEGMENT.matcher(path).find()) {
             return false;
         }

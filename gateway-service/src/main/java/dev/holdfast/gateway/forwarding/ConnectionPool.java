@@ -65,12 +65,12 @@ final class ConnectionPool implements SmartLifecycle {
         };
         Duration maxIdle = settings.upstream().maxIdle();
         this.settings = settings;
-        this.retryablePool = pool("nodes", maxIdle);
+        this.retryablePool = newPool("nodes", maxIdle);
         this.nonRetryablePool =
-                pool("nodes-non-retryable", maxIdle.compareTo(SHORT_MAX_IDLE) < 0 ? maxIdle : SHORT_MAX_IDLE);
+                newPool("nodes-non-retryable", maxIdle.compareTo(SHORT_MAX_IDLE) < 0 ? maxIdle : SHORT_MAX_IDLE);
     }
 
-    private ConnectionProvider pool(String name, Duration maxIdle) {
+    private ConnectionProvider newPool(String name, Duration maxIdle) {
         GatewaySettings.Upstream upstream = settings.upstream();
         return ConnectionProvider.builder(name)
                 .maxConnections(upstream.maxConnections())
@@ -87,7 +87,7 @@ final class ConnectionPool implements SmartLifecycle {
     }
 
     /** Returns the client for requests that can be retried. */
-    HttpClient forRetryable() {
+    HttpClient retryableClient() {
         return pooledClient(retryablePool);
     }
 
@@ -97,17 +97,17 @@ final class ConnectionPool implements SmartLifecycle {
     }
 
     /** Returns a client that opens a connection for each request. */
-    HttpClient unpooled() {
-        return client(ConnectionProvider.newConnection());
+    HttpClient unpooledClient() {
+        return newClient(ConnectionProvider.newConnection());
     }
 
     /** Returns a client that keeps its connections in the given pool. */
     HttpClient pooledClient(ConnectionProvider connections) {
-        return client(connections).doOnChannelInit(initializer);
+        return newClient(connections).doOnChannelInit(initializer);
     }
 
     /** Disables the client's built-in retry, which could resend a POST that the node has already received. */
-    private HttpClient client(ConnectionProvider connections) {
+    private HttpClient newClient(ConnectionProvider connections) {
         DataPlaneLimits limits = settings.limits();
         int connectMillis = Math.toIntExact(settings.upstream().connectTimeout().toMillis());
         return HttpClient.create(connections)

@@ -108,7 +108,7 @@ public class DataPlane {
 
     @Bean
     RequestHeadersFilter requestHeaders(GatewaySettings settings) {
-        return new RequestHeadersFilter(settings.trusted());
+        return new RequestHeadersFilter(settings.parseTrustedProxies());
     }
 
     /** Disables Spring Cloud Gateway's header filters, because {@link RequestHeadersFilter} replaces them. */
@@ -156,7 +156,7 @@ public class DataPlane {
     WebServerFactoryCustomizer<NettyReactiveWebServerFactory> clientConnections(
             GatewaySettings settings, PathSettings paths) {
         return factory -> factory.addServerCustomizers(server -> withLimits(server, settings.limits(), paths)
-                .forwarded(ClientAddress.forwardedHeaderHandler(settings.trusted())));
+                .forwarded(ClientAddress.forwardedHeaderHandler(settings.parseTrustedProxies())));
     }
 
     private static HttpServer withLimits(HttpServer server, DataPlaneLimits limits, PathSettings paths) {

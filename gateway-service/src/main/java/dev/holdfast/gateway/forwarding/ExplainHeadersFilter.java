@@ -38,7 +38,7 @@ final class ExplainHeadersFilter implements GlobalFilter, Ordered {
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
         Mono<Void> forwarded = chain.filter(exchange);
         return matchesSecret(exchange.getRequest().getHeaders().getFirst(REQUEST_HEADER))
-                ? forwarded.then(Mono.fromRunnable(() -> explain(exchange)))
+                ? forwarded.then(Mono.fromRunnable(() -> addExplainHeaders(exchange)))
                 : forwarded;
     }
 
@@ -46,7 +46,7 @@ final class ExplainHeadersFilter implements GlobalFilter, Ordered {
         return provided != null && MessageDigest.isEqual(secret, provided.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void explain(ServerWebExchange exchange) {
+    private static void addExplainHeaders(ServerWebExchange exchange) {
         ForwardedRequest request = exchange.getRequiredAttribute(ClusterWebFilter.REQUEST);
         Attempt attempt = request.currentAttempt();
         if (attempt == null || exchange.getResponse().isCommitted()) {
@@ -54,7 +54,7 @@ final class ExplainHeadersFilter implements GlobalFilter, Ordered {
         }
         Target node = attempt.node().target();
         String attempts = String.valueOf(request.attemptedNodes().targets().size());
-        String reason = String.join(", ", reasons(request, attempt));
+        String reason = String.join(", ", routingReasons(request, attempt));
         request.modifyClientHeaders(headers -> {
             headers.set("x-holdfast-node", node.id().value());
             headers.set("x-holdfast-zone", node.zone().value());
@@ -63,7 +63,7 @@ final class ExplainHeadersFilter implements GlobalFilter, Ordered {
         });
     }
 
-    private static List<String> reasons(ForwardedRequest request, Attempt attempt) {
+    private static List<String> routingReasons(ForwardedRequest request, Attempt attempt) {
         List<String> reasons = new ArrayList<>();
         if (request.attemptedNodes().targets().size() > 1) {
             reasons.add(request.isHedged() ? "hedged" : "retried");

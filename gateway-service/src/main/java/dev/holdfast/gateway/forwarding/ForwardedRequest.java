@@ -106,7 +106,7 @@ final class ForwardedRequest {
         this.idempotent = RetryRules.isIdempotent(request.getMethod().name());
         this.safe = RetryRules.isSafe(request.getMethod().name());
         this.hasBody = headers.containsHeader(HttpHeaders.TRANSFER_ENCODING) || headers.getContentLength() > 0;
-        this.maxBody = maxBody(request.getMethod());
+        this.maxBody = maxBodyBytes(request.getMethod());
         this.body = new RequestBody(request, maxBody, nanoClock);
         HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
         this.channel = channel(received);
@@ -177,7 +177,7 @@ final class ForwardedRequest {
     }
 
     /** Returns the maximum body size in bytes. */
-    private long maxBody(HttpMethod method) {
+    private long maxBodyBytes(HttpMethod method) {
         DataSize gatewayLimit = limits.body();
         long max = cluster()
                 .settings()
@@ -265,7 +265,7 @@ final class ForwardedRequest {
     @Nullable
     ProblemException clientError() {
         boolean declaredTooLarge = hasBody && exchange.getRequest().getHeaders().getContentLength() > maxBody;
-        return declaredTooLarge ? RequestBody.tooLarge(maxBody) : body.clientError();
+        return declaredTooLarge ? RequestBody.tooLargeProblem(maxBody) : body.clientError();
     }
 
     /** Returns the consistent hashing key, or 0 if the cluster uses another policy. */
@@ -279,14 +279,14 @@ final class ForwardedRequest {
     /** Returns the token from the sticky cookie, or null if sticky sessions are off or the client has none yet. */
     @Nullable
     String sessionToken() {
-        return SessionCookie.token(this);
+        return SessionCookie.readToken(this);
     }
 
     /** Returns the criteria for selecting the next node. */
     NodeRequest nodeRequest() {
         NodeId bound = privateConnections == null
                 ? null
-                : privateConnections.node(cluster().id());
+                : privateConnections.boundNode(cluster().id());
         return new NodeRequest(
                 affinityKey(), attemptedNodes, route().nodes(), sessionToken(), isRetryable(), clientAddress(), bound);
     }

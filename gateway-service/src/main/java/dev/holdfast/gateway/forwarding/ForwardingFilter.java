@@ -5,7 +5,7 @@ import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
-import dev.holdfast.gateway.balancing.NodeInstance;
+import dev.holdfast.gateway.balancing.SelectedNode;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
@@ -108,7 +108,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
                         e -> client.sendOnNewConnection(request, attempt))
                 .timeout(attemptTimeout(request), TIMED_OUT)
                 .doOnCancel(attempt::abandon)
-                .then(Mono.fromSupplier(() -> failureStatus(attempt)))
+                .then(Mono.fromSupplier(() -> classifyStatus(attempt)))
                 .onErrorResume(e -> handleError(request, attempt, e))
                 .map(failure -> new AttemptResult(attempt, failure));
     }
@@ -132,12 +132,12 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
         return request.forwardingState()
                 .balancer()
                 .choose(new DefaultRequest<>(request.nodeRequest()))
-                .flatMap(response -> response.getServer() instanceof NodeInstance node
+                .flatMap(response -> response.getServer() instanceof SelectedNode node
                         ? startAttempt(request, node, picksLeft)
                         : Mono.error(noNodeProblem(request)));
     }
 
-    private Mono<Attempt> startAttempt(ForwardedRequest request, NodeInstance node, int picksLeft) {
+    private Mono<Attempt> startAttempt(ForwardedRequest request, SelectedNode node, int picksLeft) {
         Target target = node.target();
         NodeStats nodeStats = nodes.of(target.id(), node.cluster().id());
         if (!nodeStats.tryBeginRequest(node.maxRequests())) {
@@ -229,7 +229,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
         return error.getClass().equals(IOException.class);
     }
 
-    private static Optional<AttemptFailure> failureStatus(Attempt attempt) {
+    private static Optional<AttemptFailure> classifyStatus(Attempt attempt) {
         return switch (attempt.status().value()) {
             case 502, 503, 504 ->
                 Optional.of(attempt.isRejectedByGateway() ? AttemptFailure.OVERLOADED : AttemptFailure.FAILURE_STATUS);
@@ -261,7 +261,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
         }
         if (!attempt.isConnected()) {
             return error instanceof IOException && !isClosedInPool(error)
-                    ? connectFailure(error)
+                    ? classifyConnectError(error)
                     : AttemptFailure.NOT_SENT;
         }
         boolean closedBeforeSending = error instanceof AbortedException && !attempt.mayHaveBeenSent();
@@ -272,7 +272,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
     }
 
     /** Netty's connect timeout is a subclass of ConnectException, but it is not a refused connection. */
-    private static AttemptFailure connectFailure(Throwable error) {
+    private static AttemptFailure classifyConnectError(Throwable error) {
         return error instanceof ConnectException && !(error instanceof ConnectTimeoutException)
                 ? AttemptFailure.REFUSED
                 : AttemptFailure.NOT_CONNECTED;
@@ -309,7 +309,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
             return Mono.empty();
         }
         attempt.abandon();
-        return Mono.error(problem(request.cluster().id(), failure));
+        return Mono.error(toProblem(request.cluster().id(), failure));
     }
 
     private static ProblemException noNodeProblem(ForwardedRequest request) {
@@ -324,7 +324,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
                         + (labels.isEmpty() ? "" : " with the labels " + new TreeMap<>(labels)) + " is available.");
     }
 
-    private static ProblemException problem(ClusterId cluster, AttemptFailure failure) {
+    private static ProblemException toProblem(ClusterId cluster, AttemptFailure failure) {
         return switch (failure) {
             case TIMED_OUT ->
                 new ProblemException(

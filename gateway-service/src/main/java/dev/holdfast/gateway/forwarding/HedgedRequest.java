@@ -99,12 +99,12 @@ final class HedgedRequest {
     }
 
     private void check() {
-        Attempt newest = newest();
+        Attempt newest = newestAttempt();
         if (newest == null) {
             return;
         }
         long startedAt = newest.startedAt();
-        long lastResponse = newest.nodeRecord().lastResponseSince(startedAt);
+        long lastResponse = newest.nodeStats().lastResponseSince(startedAt);
         long remaining = RetryRules.unresponsiveFrom(
                         startedAt, lastResponse, request.hedgeDelay().toNanos())
                 - nanoClock.getAsLong();
@@ -114,15 +114,15 @@ final class HedgedRequest {
         }
         var _ = probes.isResponsive(request, newest)
                 .filter(responsive -> !responsive
-                        && newest.equals(newest())
-                        && !newest.nodeRecord().hasRespondedSince(lastResponse + 1))
+                        && newest.equals(newestAttempt())
+                        && !newest.nodeStats().hasRespondedSince(lastResponse + 1))
                 .flatMap(unresponsive -> attempts.startHedge(request))
                 .switchIfEmpty(Mono.fromRunnable(() -> checkAfter(NodeProbes.RESULT_LIFETIME)))
                 .subscribe(this::send, sink::error);
     }
 
     /** Returns null if no further attempt is needed. */
-    private synchronized @Nullable Attempt newest() {
+    private synchronized @Nullable Attempt newestAttempt() {
         return done || held != null ? null : inFlight.getLast().attempt();
     }
 

@@ -68,8 +68,8 @@ final class Http1RequestValidator extends ChannelInboundHandlerAdapter {
         }
         String violation = RequestRules.findViolation(request);
         String host = request.headers().get(HttpHeaderNames.HOST);
-        String path = RequestRules.path(request.uri(), host);
-        String target = path == null ? null : paths.normalize(RequestTarget.encoded(path));
+        String path = RequestRules.extractPath(request.uri(), host);
+        String target = path == null ? null : paths.normalize(RequestTarget.percentEncode(path));
         if (violation != null || path == null || target == null) {
             markMalformed(request, violation);
         } else {
@@ -97,7 +97,7 @@ final class Http1RequestValidator extends ChannelInboundHandlerAdapter {
             return;
         }
         FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, status(part.decoderResult().cause()));
+                HttpVersion.HTTP_1_1, statusFor(part.decoderResult().cause()));
         response.headers()
                 .set(HttpHeaderNames.CONTENT_LENGTH, 0)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
@@ -105,7 +105,7 @@ final class Http1RequestValidator extends ChannelInboundHandlerAdapter {
         var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
-    private static HttpResponseStatus status(Throwable violation) {
+    private static HttpResponseStatus statusFor(Throwable violation) {
         return switch (violation) {
             case TooLongHttpLineException line -> HttpResponseStatus.REQUEST_URI_TOO_LONG;
             case TooLongHttpHeaderException headers -> HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE;

@@ -80,7 +80,7 @@ final class Http2RequestValidator extends ChannelInboundHandlerAdapter {
                 || !path.startsWith("/")) {
             return false;
         }
-        String normalized = paths.normalize(RequestTarget.encoded(path));
+        String normalized = paths.normalize(RequestTarget.percentEncode(path));
         if (normalized == null) {
             return false;
         }

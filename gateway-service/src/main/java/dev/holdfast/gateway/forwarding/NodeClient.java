@@ -38,7 +38,7 @@ final class NodeClient {
         return send(
                 request,
                 attempt,
-                select(
+                selectClient(
                         request,
                         request.isRetryable() ? clusterClients.forRetryable() : clusterClients.forNonRetryable()));
     }
@@ -49,11 +49,11 @@ final class NodeClient {
         return send(
                 request,
                 attempt,
-                select(request, clients.of(request.cluster().settings()).unpooled()));
+                selectClient(request, clients.of(request.cluster().settings()).unpooled()));
     }
 
     /** Returns {@code shared} unless the request needs a connection of its own. */
-    private HttpClient select(ForwardedRequest request, HttpClient shared) {
+    private HttpClient selectClient(ForwardedRequest request, HttpClient shared) {
         if (request.isUpgrade()) {
             return clients.forUpgrades(request.cluster().settings());
         }
@@ -68,7 +68,7 @@ final class NodeClient {
         return client.request(HttpMethod.valueOf(method))
                 // Reactor Netty 1.3.9 rejects host names with underscores in uri(URI), but not in uri(String).
                 .uri(attempt.origin()
-                        + RequestTarget.forwarded(request.exchange().getRequest()))
+                        + RequestTarget.forwardedTarget(request.exchange().getRequest()))
                 .send((head, body) -> write(request, attempt, head, body))
                 .responseConnection((response, connection) -> {
                     attempt.recordResponse(response, connection);
@@ -104,7 +104,7 @@ final class NodeClient {
         if (request.expectsContinue()) {
             upstreamHeaders.set(HttpHeaderNames.EXPECT, HttpHeaderValues.CONTINUE);
             // Subscribing to the body sends 100 Continue to the client.
-            body = attempt.continued().or(request.delay(CONTINUE_TIMEOUT)).thenMany(body);
+            body = attempt.awaitContinue().or(request.delay(CONTINUE_TIMEOUT)).thenMany(body);
         }
         // A node may respond before it has read the body.
         outbound.withConnection(connection -> connection.channel().read());

@@ -51,13 +51,13 @@ final class NodeProbes {
     /** Emits whether the node of {@code attempt} responds. Never fails, and completes within the probe timeout. */
     Mono<Boolean> isResponsive(ForwardedRequest request, Attempt attempt) {
         return latest.compute(
-                        attempt.nodeRecord(),
+                        attempt.nodeStats(),
                         (node, last) -> last == null || last.isExpired() ? new Probe(send(request, attempt)) : last)
                 .result;
     }
 
     private Mono<Boolean> send(ForwardedRequest request, Attempt attempt) {
-        NodeStats node = attempt.nodeRecord();
+        NodeStats node = attempt.nodeStats();
         return clients.of(request.cluster().settings())
                 // The pool may be exhausted by the requests that are waiting.
                 .unpooled()

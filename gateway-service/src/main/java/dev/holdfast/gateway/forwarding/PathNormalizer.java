@@ -57,7 +57,7 @@ final class PathNormalizer {
         if (received.equals(normalized)) {
             return null;
         }
-        String forwarded = RequestTarget.printable(received);
+        String forwarded = RequestTarget.toPrintable(received);
         if (settings.normalize()) {
             int query = forwarded.indexOf('?');
             forwarded = query < 0

@@ -78,7 +78,7 @@ public final class PrivateConnections {
 
     /** Returns the node that last served this client; null before the first response. */
     @Nullable
-    NodeId node(ClusterId cluster) {
+    NodeId boundNode(ClusterId cluster) {
         return nodes.get(cluster);
     }
 

@@ -51,7 +51,7 @@ final class ProblemResponseHandler implements WebExceptionHandler, Ordered {
             log.debug("Response failed after its headers were sent", error);
             return closeConnection(exchange.getRequest());
         }
-        ProblemException problem = problem(error);
+        ProblemException problem = toProblem(error);
         if (problem.code() == ProblemCode.INTERNAL_ERROR) {
             log.error(
                     "{} {} failed",
@@ -76,7 +76,7 @@ final class ProblemResponseHandler implements WebExceptionHandler, Ordered {
         }));
     }
 
-    private static ProblemException problem(Throwable error) {
+    private static ProblemException toProblem(Throwable error) {
         return switch (error) {
             case ProblemException problem -> problem;
             case PrematureCloseException closed ->

@@ -47,10 +47,10 @@ final class ProtocolClients {
      */
     ProtocolClients(ConnectionPool pool, Duration handshakeTimeout) {
         this.pool = pool;
-        this.http1 = new Clients(pool.forRetryable(), pool.forNonRetryable(), pool.unpooled());
+        this.http1 = new Clients(pool.retryableClient(), pool.forNonRetryable(), pool.unpooledClient());
         // No client opens a connection per stream, so a recently used connection has to suffice.
         HttpClient recentlyUsed = pool.forNonRetryable().protocol(HttpProtocol.H2C);
-        this.http2 = new Clients(pool.forRetryable().protocol(HttpProtocol.H2C), recentlyUsed, recentlyUsed);
+        this.http2 = new Clients(pool.retryableClient().protocol(HttpProtocol.H2C), recentlyUsed, recentlyUsed);
         this.https = Caffeine.newBuilder()
                 .maximumSize(MAX_TLS_CONFIGURATIONS)
                 .executor(Runnable::run)

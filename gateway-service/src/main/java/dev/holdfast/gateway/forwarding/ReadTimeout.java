@@ -45,7 +45,7 @@ final class ReadTimeout {
         // An error from the timeout publisher would not cancel the body, and the connection would stay open.
         return chunks.doOnRequest(this::onRequest)
                 .doOnNext(chunk -> onChunk())
-                .takeUntilOther(expiry())
+                .takeUntilOther(awaitExpiry())
                 .concatWith(Mono.defer(() -> timedOut ? Mono.error(timeoutError()) : Mono.empty()));
     }
 
@@ -64,7 +64,7 @@ final class ReadTimeout {
         demand.updateAndGet(chunks -> chunks == Long.MAX_VALUE ? chunks : chunks - 1);
     }
 
-    private Mono<Void> expiry() {
+    private Mono<Void> awaitExpiry() {
         return Mono.create(sink -> {
             Disposable.Swap nextCheck = Disposables.swap();
             sink.onDispose(nextCheck);

@@ -41,7 +41,7 @@ final class RequestBody {
                     onChunk();
                     if (bytes.addAndGet(chunk.readableByteCount()) > maxBytes) {
                         DataBufferUtils.release(chunk);
-                        sink.error(tooLarge(maxBytes));
+                        sink.error(tooLargeProblem(maxBytes));
                     } else {
                         sink.next(chunk);
                     }
@@ -50,7 +50,7 @@ final class RequestBody {
                     lastProgressAt = nanoClock.getAsLong();
                     complete = true;
                 })
-                .doOnError(e -> clientError = e instanceof ProblemException problem ? problem : incompleteBody());
+                .doOnError(e -> clientError = e instanceof ProblemException problem ? problem : incompleteBodyProblem());
     }
 
     private void onRequest(long chunks) {
@@ -92,12 +92,12 @@ final class RequestBody {
         return clientError;
     }
 
-    static ProblemException tooLarge(long maxBytes) {
+    static ProblemException tooLargeProblem(long maxBytes) {
         return new ProblemException(
                 ProblemCode.DOCUMENT_TOO_LARGE, "The request body exceeds the limit of " + maxBytes + " bytes.");
     }
 
-    private static ProblemException incompleteBody() {
+    private static ProblemException incompleteBodyProblem() {
         return new ProblemException(ProblemCode.MALFORMED_REQUEST, "The request body ended prematurely.");
     }
 }

@@ -82,13 +82,13 @@ final class RequestHeadersFilter implements HttpHeadersFilter {
     private void addForwardedHeaders(
             HttpHeaders upstream, ProxyHeaders proxyHeaders, ServerHttpRequest request, String scheme) {
         ForwardedFor chain = ClientAddress.proxyChain(request, trusted);
-        String proto = proxyHeaders.proto(scheme);
+        String proto = proxyHeaders.forwardedProto(scheme);
         upstream.set(FOR, chain.toXForwardedFor());
         upstream.set(PROTO, proto);
-        String host = proxyHeaders.host(request.getHeaders().getFirst(HttpHeaders.HOST));
+        String host = proxyHeaders.forwardedHost(request.getHeaders().getFirst(HttpHeaders.HOST));
         if (host != null) {
             upstream.set(HOST, host);
-            upstream.set(PORT, proxyHeaders.port(host, proto));
+            upstream.set(PORT, proxyHeaders.forwardedPort(host, proto));
             upstream.set(FORWARDED, chain.toForwarded(host, proto));
         }
     }
@@ -103,7 +103,7 @@ final class RequestHeadersFilter implements HttpHeadersFilter {
             return value == null ? null : value.split(",", 2)[0].strip();
         }
 
-        String proto(String fallback) {
+        String forwardedProto(String fallback) {
             return switch (trustedValue(PROTO)) {
                 case "https" -> "https";
                 case "http" -> "http";
@@ -112,12 +112,12 @@ final class RequestHeadersFilter implements HttpHeadersFilter {
         }
 
         @Nullable
-        String host(@Nullable String fallback) {
+        String forwardedHost(@Nullable String fallback) {
             String reported = trustedValue(HOST);
             return reported != null && RequestRules.isHost(reported) ? reported : fallback;
         }
 
-        String port(String host, String proto) {
+        String forwardedPort(String host, String proto) {
             String reported = trustedValue(PORT);
             if (reported != null && RequestRules.isPort(reported)) {
                 return reported;

@@ -79,7 +79,7 @@ final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         }
         long nanos = nanoClock.getAsLong() - request.startedAt();
         if (last != null && request.hasResponse()) {
-            meters.recordRequest(request.cluster().id(), last.node().target().id(), outcome(request, signal), nanos);
+            meters.recordRequest(request.cluster().id(), last.node().target().id(), outcomeTag(request, signal), nanos);
         } else {
             meters.recordRequest(request.cluster().id(), outcomeWithoutResponse(request, signal), nanos);
         }
@@ -92,7 +92,7 @@ final class RequestLifecycleFilter implements GlobalFilter, Ordered {
         return request.isRejected() ? REJECTED : "no-response";
     }
 
-    private static String outcome(ForwardedRequest request, SignalType signal) {
+    private static String outcomeTag(ForwardedRequest request, SignalType signal) {
         if (signal == SignalType.CANCEL) {
             return "cancelled";
         }

@@ -87,7 +87,7 @@ final class RequestRules {
      * @param host the request's {@code Host} header, which an absolute URL must match
      * @return null if the target has no valid path
      */
-    static @Nullable String path(String target, @Nullable String host) {
+    static @Nullable String extractPath(String target, @Nullable String host) {
         if (target.startsWith("/")) {
             return target;
         }

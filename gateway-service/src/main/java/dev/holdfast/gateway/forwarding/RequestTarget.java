@@ -22,7 +22,7 @@ public final class RequestTarget {
     private RequestTarget() {}
 
     /** Returns the path and query that nodes receive. */
-    public static String forwarded(ServerHttpRequest request) {
+    public static String forwardedTarget(ServerHttpRequest request) {
         String received = request.getHeaders().getFirst(HEADER);
         if (received != null) {
             return received;
@@ -32,8 +32,8 @@ public final class RequestTarget {
     }
 
     /** Percent-encodes only what cannot be written in a request line. */
-    static String printable(String target) {
-        return encoded(target, false);
+    static String toPrintable(String target) {
+        return percentEncode(target, false);
     }
 
     /**
@@ -41,11 +41,11 @@ public final class RequestTarget {
      *
      * @param target of a request line, one character per byte; returned unchanged if it is already a valid URI
      */
-    static String encoded(String target) {
-        return encoded(target, true);
+    static String percentEncode(String target) {
+        return percentEncode(target, true);
     }
 
-    private static String encoded(String target, boolean strict) {
+    private static String percentEncode(String target, boolean strict) {
         StringBuilder encoded = null;
         boolean query = false;
         for (int i = 0; i < target.length(); i++) {

@@ -18,18 +18,18 @@ final class SessionCookie {
     private SessionCookie() {}
 
     /** Returns the {@link SessionToken} in the request's cookie, or null if there is none. */
-    static @Nullable String token(ForwardedRequest request) {
-        StickyCookie settings = settings(request);
+    static @Nullable String readToken(ForwardedRequest request) {
+        StickyCookie settings = cookieSettings(request);
         if (settings == null) {
             return null;
         }
-        HttpCookie sent = request.exchange().getRequest().getCookies().getFirst(name(settings, request));
+        HttpCookie sent = request.exchange().getRequest().getCookies().getFirst(cookieName(settings, request));
         return sent == null ? null : sent.getValue();
     }
 
     /** Pins the client to the node that responded, unless the cookie already identifies that node. */
     static void setIfChanged(ForwardedRequest request, Attempt attempt) {
-        StickyCookie settings = settings(request);
+        StickyCookie settings = cookieSettings(request);
         if (settings == null) {
             return;
         }
@@ -38,7 +38,7 @@ final class SessionCookie {
         if (token.equals(request.sessionToken())) {
             return;
         }
-        ResponseCookie cookie = ResponseCookie.from(name(settings, request), token)
+        ResponseCookie cookie = ResponseCookie.from(cookieName(settings, request), token)
                 .path("/")
                 .maxAge(settings.maxAge().orElse(BROWSER_SESSION))
                 .httpOnly(true)
@@ -48,12 +48,12 @@ final class SessionCookie {
         request.modifyClientHeaders(headers -> headers.add(HttpHeaders.SET_COOKIE, cookie.toString()));
     }
 
-    private static @Nullable StickyCookie settings(ForwardedRequest request) {
+    private static @Nullable StickyCookie cookieSettings(ForwardedRequest request) {
         return request.cluster().settings().balancing().stickyCookie().orElse(null);
     }
 
     /** Routes with different node selectors use different cookies, so that they do not overwrite each other's node. */
-    private static String name(StickyCookie settings, ForwardedRequest request) {
+    private static String cookieName(StickyCookie settings, ForwardedRequest request) {
         return request.route().nodes().isEmpty()
                 ? settings.name()
                 : settings.name() + "-"

@@ -109,7 +109,7 @@ final class WarmUp implements SmartLifecycle {
                         new SimpleMeterRegistry(),
                         clocks.nano())) {
             RoutingTableHolder table = new RoutingTableHolder();
-            table.update(cluster.state());
+            table.update(cluster.clusterState());
             DisposableServer gateway = HttpServer.create()
                     .host(LOOPBACK)
                     .port(0)
@@ -149,7 +149,7 @@ final class WarmUp implements SmartLifecycle {
         GatewayMeters meters = new GatewayMeters(new SimpleMeterRegistry());
         AttemptRecorder recorder = new AttemptRecorder(table, outlierDetector, hints, meters, clocks.wall(), nanoClock);
         ProtocolClients clients = new ProtocolClients(pool, settings.upstream().connectTimeout());
-        RequestHeadersFilter headers = new RequestHeadersFilter(settings.trusted());
+        RequestHeadersFilter headers = new RequestHeadersFilter(settings.parseTrustedProxies());
         FilteringWebHandler filters = new FilteringWebHandler(
                 List.of(
                         new RequestLifecycleFilter(recorder, meters, nanoClock),

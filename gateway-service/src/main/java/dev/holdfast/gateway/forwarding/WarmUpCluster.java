@@ -62,11 +62,11 @@ final class WarmUpCluster implements AutoCloseable {
 
     WarmUpCluster() throws IOException {
         unreachable = SocketChannel.open().bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
-        healthy = serve((request, response) -> response.sendString(Mono.just("healthy")));
-        failing = serve(this::fail);
+        healthy = startServer((request, response) -> response.sendString(Mono.just("healthy")));
+        failing = startServer(this::sendFailure);
     }
 
-    private DisposableServer serve(Handler handler) {
+    private DisposableServer startServer(Handler handler) {
         return HttpServer.create()
                 .host(LOOPBACK)
                 .port(0)
@@ -80,7 +80,7 @@ final class WarmUpCluster implements AutoCloseable {
         Publisher<Void> handle(HttpServerRequest request, HttpServerResponse response);
     }
 
-    private Publisher<Void> fail(HttpServerRequest request, HttpServerResponse response) {
+    private Publisher<Void> sendFailure(HttpServerRequest request, HttpServerResponse response) {
         int number = requests.getAndIncrement();
         return switch (number % 3) {
             case 0 -> response.status(503).send();
@@ -93,20 +93,20 @@ final class WarmUpCluster implements AutoCloseable {
     }
 
     /** Returns the cluster, with a catch-all route. */
-    ClusterState state() throws IOException {
+    ClusterState clusterState() throws IOException {
         List<Node> nodes = List.of(
-                node("healthy", healthy.port()),
-                node("unreachable", ((InetSocketAddress) unreachable.getLocalAddress()).getPort()),
-                node("failing", failing.port()));
+                newNode("healthy", healthy.port()),
+                newNode("unreachable", ((InetSocketAddress) unreachable.getLocalAddress()).getPort()),
+                newNode("failing", failing.port()));
         ClusterState.ClusterSnapshot snapshot = ClusterState.ClusterSnapshot.of(
                 new Cluster(CLUSTER, SETTINGS, Revision.NONE),
                 nodes,
-                nodes.stream().map(node -> healthy(node.id())).toList(),
+                nodes.stream().map(node -> healthyVerdict(node.id())).toList(),
                 Optional.empty());
         return new ClusterState(new Revision(1), List.of(), Map.of(CLUSTER, snapshot));
     }
 
-    private Node node(String name, int port) {
+    private Node newNode(String name, int port) {
         return new Node(
                 new NodeId(name),
                 CLUSTER,
@@ -121,7 +121,7 @@ final class WarmUpCluster implements AutoCloseable {
                 Revision.NONE);
     }
 
-    private static NodeHealth healthy(NodeId node) {
+    private static NodeHealth healthyVerdict(NodeId node) {
         return new NodeHealth(
                 node,
                 HealthStatus.HEALTHY,

@@ -50,11 +50,11 @@ public final class HintSender implements AutoCloseable {
         this.http = http.runOn(eventLoop).responseTimeout(settings.timeout());
         this.json = json;
         this.nanoClock = nanoClock;
-        this.sent = counter(meters, "sent");
-        this.failed = counter(meters, "failed");
+        this.sent = registerCounter(meters, "sent");
+        this.failed = registerCounter(meters, "failed");
     }
 
-    private static Counter counter(MeterRegistry meters, String outcome) {
+    private static Counter registerCounter(MeterRegistry meters, String outcome) {
         return Counter.builder("holdfast.gateway.hints")
                 .description("Hints sent to observers about failed requests to a node. Outcomes: sent, failed")
                 .tag("outcome", outcome)

@@ -98,7 +98,7 @@ public final class MirrorStage implements ForwardingStage {
             sender.send(new byte[0]);
             return next.forward(exchange, match);
         }
-        BodyCopier body = new BodyCopier(BODY_BUDGET, sender::send, sender::drop);
+        BodyCopier body = new BodyCopier(BODY_BUDGET, sender::send, sender::countDropped);
         return next.forward(
                 exchange.mutate()
                         .request(new BodyCopyingRequest(exchange.getRequest(), body))
@@ -124,7 +124,7 @@ public final class MirrorStage implements ForwardingStage {
         void send(byte[] body) {
             RoutedCluster cluster = table.get().cluster(mirror);
             if (cluster == null || !permits.tryAcquire()) {
-                drop();
+                countDropped();
                 return;
             }
             Subrequest copy = new Subrequest(
@@ -135,7 +135,7 @@ public final class MirrorStage implements ForwardingStage {
                     .timeout(TIMEOUT, scheduler)
                     .subscribeOn(scheduler)
                     .doFinally(signal -> permits.release())
-                    .subscribe(nothing -> {}, this::onError, () -> count("responded"));
+                    .subscribe(nothing -> {}, this::onError, () -> countOutcome("responded"));
         }
 
         /** Omits the labels, priority and rate limit of the original route, which apply only to the source cluster. */
@@ -143,16 +143,16 @@ public final class MirrorStage implements ForwardingStage {
             return new Route(match.route().host(), match.route().pathPrefix());
         }
 
-        void drop() {
-            count("dropped");
+        void countDropped() {
+            countOutcome("dropped");
         }
 
         private void onError(Throwable error) {
             log.debug("Mirrored request to cluster {} failed", mirror, error);
-            count("failed");
+            countOutcome("failed");
         }
 
-        private void count(String outcome) {
+        private void countOutcome(String outcome) {
             Counter.builder("holdfast.gateway.mirrored")
                     .description("Requests mirrored to another cluster. Outcomes: responded, failed, dropped")
                     .tag("cluster", match.cluster().id().value())

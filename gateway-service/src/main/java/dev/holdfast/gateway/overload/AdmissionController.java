@@ -52,11 +52,11 @@ public final class AdmissionController {
         // Increment first, so that concurrent requests cannot exceed the limit together.
         int requests = inFlight.incrementAndGet();
         if (limits.clusterRequests().isPresent()
-                && exceeds(requests, limits.clusterRequests().get(), share)) {
+                && exceedsShare(requests, limits.clusterRequests().get(), share)) {
             inFlight.decrementAndGet();
             return Decision.LIMIT_REACHED;
         }
-        if (limits.adaptive() && exceeds(pending.incrementAndGet(), adaptiveLimit.limit(), share)) {
+        if (limits.adaptive() && exceedsShare(pending.incrementAndGet(), adaptiveLimit.limit(), share)) {
             pending.decrementAndGet();
             inFlight.decrementAndGet();
             adaptiveLimit.recordRejection();
@@ -65,7 +65,7 @@ public final class AdmissionController {
         return Decision.ADMITTED;
     }
 
-    private static boolean exceeds(int requests, int limit, double share) {
+    private static boolean exceedsShare(int requests, int limit, double share) {
         return requests > Math.max(1, limit * share);
     }
 
@@ -77,14 +77,14 @@ public final class AdmissionController {
     /**
      * Records that a response has started or never will. With an adaptive limit, call this once per admitted request.
      */
-    public void releasePending() {
+    public void decrementPendingCount() {
         if (pending.decrementAndGet() == 0 && adaptiveLimit.limit() != AdaptiveConcurrencyLimit.NONE) {
             adaptiveLimit.reset();
             logLimitRemoved();
         }
     }
 
-    /** Records the time to the start of a successful response. Call this before {@link #releasePending}. */
+    /** Records the time to the start of a successful response. Call this before {@link #decrementPendingCount}. */
     public void recordLatency(long nanos, long now) {
         int before = adaptiveLimit.limit();
         adaptiveLimit.recordLatency(nanos, pending.get(), now);
@@ -101,7 +101,7 @@ public final class AdmissionController {
     }
 
     /** Returns the current limit for the highest priority, or {@link AdaptiveConcurrencyLimit#NONE}. */
-    public int limit(Limits limits) {
+    public int effectiveLimit(Limits limits) {
         int adaptive = limits.adaptive() ? adaptiveLimit.limit() : AdaptiveConcurrencyLimit.NONE;
         return Math.min(adaptive, limits.clusterRequests().orElse(AdaptiveConcurrencyLimit.NONE));
     }

@@ -22,17 +22,17 @@ public final class ClientKeys {
     public static String of(ServerHttpRequest request, RateLimit limit) {
         return limit.client()
                 .map(client -> request.getHeaders().getFirst(client.header()))
-                .map(value -> "=" + bounded(value))
-                .orElseGet(() -> network(ClientAddress.of(request)));
+                .map(value -> "=" + hashIfTooLong(value))
+                .orElseGet(() -> networkKey(ClientAddress.of(request)));
     }
 
-    static String network(InetAddress address) {
+    static String networkKey(InetAddress address) {
         return address instanceof Inet6Address
                 ? HexFormat.of().formatHex(address.getAddress(), 0, NETWORK_BYTES)
                 : address.getHostAddress();
     }
 
-    static String bounded(String text) {
+    static String hashIfTooLong(String text) {
         return text.length() <= MAX_KEY_LENGTH ? text : Digest.of(text, MAX_KEY_LENGTH / 2);
     }
 }

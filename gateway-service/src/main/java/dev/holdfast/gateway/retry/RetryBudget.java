@@ -35,15 +35,15 @@ public final class RetryBudget {
     /** Takes one retry from the budget. Returns false if the budget is exhausted. */
     public synchronized boolean tryAcquire(Retries settings) {
         advanceWindow();
-        return acquireWithin(allowed(settings));
+        return tryAcquireWithin(allowedRetries(settings));
     }
 
-    private long allowed(Retries settings) {
+    private long allowedRetries(Retries settings) {
         return (long) requestsInWindow * settings.budgetPercent() / 100
                 + (long) settings.budgetMinimumPerSecond() * SLOTS;
     }
 
-    private boolean acquireWithin(long allowed) {
+    private boolean tryAcquireWithin(long allowed) {
         if (retriesInWindow >= allowed) {
             return false;
         }

@@ -47,7 +47,7 @@ public final class GlobalRouting {
             // Routes to the gateway cluster itself would cause a loop.
             return id.equals(gateways)
                     ? withRoutes(clusterSnapshot, List.of())
-                    : known.map(regional -> viaGateways(regional, clusterSnapshot))
+                    : known.map(regional -> routeViaGateways(regional, clusterSnapshot))
                             .orElseGet(() -> clusterSnapshot.withNodes(List.of()));
         });
         return state.withClusters(clusters);
@@ -75,11 +75,11 @@ public final class GlobalRouting {
     }
 
     /** Returns the cluster with its eligible regional gateways as nodes. */
-    private static ClusterSnapshot viaGateways(ClusterSnapshot gateways, ClusterSnapshot clusterSnapshot) {
+    private static ClusterSnapshot routeViaGateways(ClusterSnapshot gateways, ClusterSnapshot clusterSnapshot) {
         // Omit the version, so that unrelated changes to the cluster do not invalidate its routing state.
         Cluster cluster = new Cluster(
                 clusterSnapshot.cluster().id(),
-                settings(gateways.cluster().settings(), clusterSnapshot.cluster()),
+                globalSettings(gateways.cluster().settings(), clusterSnapshot.cluster()),
                 Revision.NONE);
         return withCluster(cluster, gateways.withNodes(eligibleGateways(clusterSnapshot, gateways)));
     }
@@ -94,8 +94,8 @@ public final class GlobalRouting {
                 .filter(gateway -> !gateways.isInDisabledRegion(gateway)
                         && !clusterSnapshot.off().contains(gateway.region()))
                 .toList();
-        Set<RegionId> withGateway = regions(enabled, gateways::takesTraffic);
-        Set<RegionId> serving = new HashSet<>(regions(clusterSnapshot.nodes(), clusterSnapshot::takesTraffic));
+        Set<RegionId> withGateway = regionsOf(enabled, gateways::takesTraffic);
+        Set<RegionId> serving = new HashSet<>(regionsOf(clusterSnapshot.nodes(), clusterSnapshot::takesTraffic));
         serving.retainAll(withGateway);
         Set<RegionId> chosen = serving.isEmpty() ? withGateway : serving;
         return chosen.isEmpty()
@@ -105,15 +105,15 @@ public final class GlobalRouting {
                         .toList();
     }
 
-    private static Set<RegionId> regions(List<Node> nodes, Predicate<Node> predicate) {
+    private static Set<RegionId> regionsOf(List<Node> nodes, Predicate<Node> predicate) {
         return nodes.stream().filter(predicate).map(Node::region).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Omits label selection and rate limits, which the regional gateways apply. */
-    private static ClusterSettings settings(ClusterSettings gateways, Cluster upstream) {
+    private static ClusterSettings globalSettings(ClusterSettings gateways, Cluster upstream) {
         ClusterSettings cluster = upstream.settings();
         return gateways.toBuilder()
-                .balancing(balancing(gateways.balancing(), upstream.id()))
+                .balancing(globalBalancing(gateways.balancing(), upstream.id()))
                 .routes(cluster.routes().stream()
                         .map(route -> new Route(
                                 route.host(), route.pathPrefix(), Map.of(), route.priority(), Optional.empty()))
@@ -124,7 +124,7 @@ public final class GlobalRouting {
     }
 
     /** Uses a separate sticky cookie for each cluster, because clusters may share a host name. */
-    private static Balancing balancing(Balancing gateways, ClusterId cluster) {
+    private static Balancing globalBalancing(Balancing gateways, ClusterId cluster) {
         return new Balancing(
                 gateways.policy(),
                 gateways.hashKey(),

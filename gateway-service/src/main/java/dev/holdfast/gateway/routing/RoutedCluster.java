@@ -67,7 +67,7 @@ public final class RoutedCluster {
                                 node.region(),
                                 node.zone(),
                                 node.address(),
-                                Math.max(1, clusterSnapshot.share(node)),
+                                Math.max(1, clusterSnapshot.effectiveWeight(node)),
                                 clusterSnapshot.takesTraffic(node),
                                 tier(node),
                                 node.labels()));
@@ -133,7 +133,7 @@ public final class RoutedCluster {
      *
      * @param serving whether to include only nodes that receive traffic; otherwise node and region states are ignored
      */
-    public Map<RegionId, List<Endpoint>> addresses(boolean serving) {
+    public Map<RegionId, List<Endpoint>> addressesByRegion(boolean serving) {
         return clusterSnapshot.nodes().stream()
                 .filter(node -> !serving || clusterSnapshot.takesTraffic(node))
                 .collect(Collectors.groupingBy(Node::region, Collectors.mapping(Node::address, Collectors.toList())));

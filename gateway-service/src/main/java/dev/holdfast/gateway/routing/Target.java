@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * A serving node: enabled, synchronized, and with a positive weight.
  *
- * @param weight the current relative weight, above 0 (see {@link ClusterState.ClusterSnapshot#share}); reduced during slow
+ * @param weight the current relative weight, above 0 (see {@link ClusterState.ClusterSnapshot#effectiveWeight}); reduced during slow
  *     start
  * @param healthy the last quorum verdict; an unhealthy node receives requests only in panic mode
  * @param tier the priority level; 0 is used first, and higher tiers receive the spillover

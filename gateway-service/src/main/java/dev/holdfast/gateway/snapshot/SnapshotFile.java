@@ -123,7 +123,7 @@ public final class SnapshotFile {
         }
     }
 
-    private FileAttribute<?>[] ownerOnly() {
+    private FileAttribute<?>[] ownerOnlyPermissions() {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(
@@ -138,7 +138,7 @@ public final class SnapshotFile {
         Files.createDirectories(parent);
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(temporary);
-        try (FileChannel channel = FileChannel.open(temporary, NEW_FILE, ownerOnly());
+        try (FileChannel channel = FileChannel.open(temporary, NEW_FILE, ownerOnlyPermissions());
                 OutputStream content = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_SIZE)) {
             writer.writeValue(content, new Snapshot(FORMAT, now, state));
             content.flush();

@@ -51,12 +51,12 @@ public final class SnapshotWriter implements AutoCloseable {
         this.failures = Counter.builder("holdfast.gateway.snapshot.failures")
                 .description("Failed snapshot writes")
                 .register(meters);
-        TimeGauge.builder("holdfast.gateway.snapshot.age", this::age, TimeUnit.SECONDS)
+        TimeGauge.builder("holdfast.gateway.snapshot.age", this::snapshotAgeSeconds, TimeUnit.SECONDS)
                 .description("Time since the snapshot was last written; absent before the first write")
                 .register(meters);
     }
 
-    private Number age() {
+    private Number snapshotAgeSeconds() {
         Instant written = writtenAt;
         return written == null
                 ? Double.NaN

@@ -69,13 +69,13 @@ public final class BodyCopier {
 
     /** Invokes the callback without holding the lock, because it may do substantial work. */
     private void complete() {
-        byte[] copy = join();
+        byte[] copy = joinChunks();
         if (copy != null) {
             onComplete.accept(copy);
         }
     }
 
-    private synchronized byte @Nullable [] join() {
+    private synchronized byte @Nullable [] joinChunks() {
         if (ended) {
             return null;
         }

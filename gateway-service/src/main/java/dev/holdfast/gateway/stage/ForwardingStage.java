@@ -11,7 +11,7 @@ public interface ForwardingStage {
     Mono<Void> handle(ServerWebExchange exchange, RouteMatch match, ForwardingChain next);
 
     /** Returns a chain that runs this stage and then {@code next}. */
-    default ForwardingChain before(ForwardingChain next) {
+    default ForwardingChain prependTo(ForwardingChain next) {
         return (exchange, match) -> handle(exchange, match, next);
     }
 }

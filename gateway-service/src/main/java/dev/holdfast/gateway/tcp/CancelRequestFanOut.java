@@ -59,7 +59,7 @@ final class CancelRequestFanOut extends ChannelOutboundHandlerAdapter {
         boolean done = false;
         if (message instanceof ByteBuf bytes) {
             packet.writeBytes(bytes, bytes.readerIndex(), Math.min(bytes.readableBytes(), packet.maxWritableBytes()));
-            done = inspect();
+            done = inspectPacket();
         }
         var _ = context.write(message, promise);
         if (done) {
@@ -68,7 +68,7 @@ final class CancelRequestFanOut extends ChannelOutboundHandlerAdapter {
     }
 
     /** Returns false if more bytes are needed. */
-    private boolean inspect() {
+    private boolean inspectPacket() {
         if (packet.readableBytes() < HEADER_BYTES) {
             return false;
         }
@@ -77,7 +77,7 @@ final class CancelRequestFanOut extends ChannelOutboundHandlerAdapter {
         if (length == HEADER_BYTES && (code == SSL_REQUEST || code == GSSENC_REQUEST)) {
             // If the server declines encryption, the client continues on this connection.
             packet.skipBytes(HEADER_BYTES).discardReadBytes();
-            return inspect();
+            return inspectPacket();
         }
         if (code != CANCEL_REQUEST || length <= HEADER_BYTES || length > MAX_BYTES) {
             return true;

@@ -56,12 +56,12 @@ final class ClusterListeners {
                             .map(requirePrimary -> requirePrimary.record().fencingToken()),
                     trackedPrimary.record().map(record -> record.fencingToken()));
         }
-        trackedPrimary = trackedPrimary.next(newer.primary());
+        trackedPrimary = trackedPrimary.advanceTo(newer.primary());
         // A standby that returns must be probed again, because its previous result is stale.
         withinLag.retainAll(ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
                 .map(Node::id)
                 .toList());
-        Listeners declared = ListenerPlan.declared(newer);
+        Listeners declared = ListenerPlan.declaredListeners(newer);
         for (ListenerKind kind : ListenerKind.values()) {
             TcpListener existing = listeners.get(kind);
             if (kind.portIn(declared).isEmpty()) {
@@ -104,7 +104,7 @@ final class ClusterListeners {
             withinLag.clear();
             return;
         }
-        long maximumLag = ListenerPlan.declared(clusterSnapshot).maximumLag();
+        long maximumLag = ListenerPlan.declaredListeners(clusterSnapshot).maximumLag();
         for (Node node : ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary)) {
             node.failover().agent().ifPresent(agent -> {
                 LagQuery query = new LagQuery(node.id(), agent, maximumLag);
@@ -125,7 +125,7 @@ final class ClusterListeners {
     void onLagResult(LagQuery query, boolean within) {
         TcpListener listener = listeners.get(ListenerKind.READ_ONLY);
         boolean stillCurrent =
-                query.maximumLag() == ListenerPlan.declared(clusterSnapshot).maximumLag()
+                query.maximumLag() == ListenerPlan.declaredListeners(clusterSnapshot).maximumLag()
                         && ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
                                 .anyMatch(node -> node.id().equals(query.node())
                                         && node.failover().agent().equals(Optional.of(query.agent())));

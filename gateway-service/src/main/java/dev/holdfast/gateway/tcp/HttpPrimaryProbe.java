@@ -27,15 +27,15 @@ final class HttpPrimaryProbe implements PrimaryProbe {
 
     @Override
     public void probe(Endpoint agent, Consumer<Result> callback) {
-        ask(agent, "/primary", callback);
+        queryAgent(agent, "/primary", callback);
     }
 
     @Override
     public void awaitReady(Endpoint agent, Consumer<Result> callback) {
-        ask(agent, "/primary?wait=" + WAIT.toMillis() + "ms", callback);
+        queryAgent(agent, "/primary?wait=" + WAIT.toMillis() + "ms", callback);
     }
 
-    private void ask(Endpoint agent, String path, Consumer<Result> callback) {
+    private void queryAgent(Endpoint agent, String path, Consumer<Result> callback) {
         var _ = http.get()
                 .uri("http://" + agent + path)
                 .response()

@@ -83,25 +83,25 @@ final class ListenerMeters {
 
     /** Records a connection that was refused without being held. */
     void recordRefusedOnAccept(RefuseCause cause) {
-        count(refused.get(cause));
+        incrementIfPresent(refused.get(cause));
     }
 
     void recordRefused(RefuseCause cause) {
         held.decrementAndGet();
-        count(refused.get(cause));
+        incrementIfPresent(refused.get(cause));
     }
 
     void recordClosed(CloseCause cause) {
         open.decrementAndGet();
-        count(closed.get(cause));
+        incrementIfPresent(closed.get(cause));
     }
 
     /** Removes the meters of a closed listener. */
-    void remove() {
+    void removeAll() {
         all.forEach(registry::remove);
     }
 
-    private static void count(@Nullable Counter counter) {
+    private static void incrementIfPresent(@Nullable Counter counter) {
         if (counter != null) {
             counter.increment();
         }

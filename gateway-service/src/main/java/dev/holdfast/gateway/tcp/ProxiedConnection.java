@@ -43,7 +43,7 @@ record ProxiedConnection(InetSocketAddress source, InetSocketAddress destination
     }
 
     /** Builds the PROXY header that is sent to a node. */
-    HAProxyMessage header(ProxyProtocol version) {
+    HAProxyMessage toHeader(ProxyProtocol version) {
         return new HAProxyMessage(
                 switch (version) {
                     case V1 -> HAProxyProtocolVersion.V1;

@@ -48,7 +48,7 @@ final class ServerSocketManager {
             ServerBootstrap bootstrap, IntFunction<InetSocketAddress> address, TcpSettings.ProxyProtocol proxies) {
         this.bootstrap = bootstrap;
         this.address = address;
-        this.trusted = proxies.addresses();
+        this.trusted = proxies.parseTrustedAddresses();
         this.headerTimeout = proxies.timeout();
     }
 

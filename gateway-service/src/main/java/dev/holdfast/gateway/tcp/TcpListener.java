@@ -180,7 +180,7 @@ final class TcpListener {
     void close() {
         closed = true;
         sessions.forEach(TcpSession::onListenerChanged);
-        meters.remove();
+        meters.removeAll();
     }
 
     /** Returns the close cause for a session whose node the route no longer allows. */
@@ -250,7 +250,7 @@ final class TcpListener {
      * Selects a node, and counts a connection to it until {@link #releaseTarget} is called. The count is taken while the
      * selecting route is still current, so that a node gets no new connection once a route excludes it.
      */
-    Optional<TcpTarget> choose(Set<TcpTarget> tried) {
+    Optional<TcpTarget> chooseTarget(Set<TcpTarget> tried) {
         while (true) {
             TcpRoute before = route;
             Optional<TcpTarget> choice =
@@ -310,7 +310,7 @@ final class TcpListener {
                 if (probed.agent().equals(route.agent())) {
                     readinessGate.onProbeResult(probedAt, result != PrimaryProbe.Result.NOT_READY);
                 }
-                if (isBackingOff() && !isReadinessUnconfirmed()) {
+                if (isBackingOffFromNodes() && !isReadinessUnconfirmed()) {
                     retryWithOneSession();
                 }
             });
@@ -324,7 +324,7 @@ final class TcpListener {
 
     // Backoff while the nodes refuse connections.
 
-    boolean isBackingOff() {
+    boolean isBackingOffFromNodes() {
         return backingOff.get();
     }
 

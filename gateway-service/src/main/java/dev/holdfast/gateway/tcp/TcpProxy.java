@@ -108,7 +108,7 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
                 HttpClient.create(agents).runOn(loops).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
         this.lagProbe = new HttpLagProbe(http);
         this.listenerContext = new TcpListener.ListenerContext(
-                connectorDecorator.apply(connector()),
+                connectorDecorator.apply(newConnector()),
                 dependencies.onConnectFailure(),
                 counter,
                 new HttpPrimaryProbe(http),
@@ -120,7 +120,7 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
                         ? new InetSocketAddress(port)
                         : new InetSocketAddress(settings.address(), port),
                 settings.proxyProtocol());
-        Gauge.builder("holdfast.gateway.tcp.unserved", () -> unserved().size())
+        Gauge.builder("holdfast.gateway.tcp.unserved", () -> unservedListeners().size())
                 .description("Declared listeners that are not open")
                 .register(dependencies.meters());
         var _ = threads.group()
@@ -128,7 +128,7 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
                         this::probeAgents, PROBE_INTERVAL.toMillis(), PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private NodeConnector connector() {
+    private NodeConnector newConnector() {
         return new NettyConnector(
                 threads.client(),
                 NameResolverProvider.builder()
@@ -171,7 +171,7 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
             // A cluster that no longer declares listeners is still updated, to close its connections and retain its
             // epoch.
             if (clusters.containsKey(id)
-                    || !ListenerPlan.declared(clusterSnapshot).equals(Listeners.NONE)) {
+                    || !ListenerPlan.declaredListeners(clusterSnapshot).equals(Listeners.NONE)) {
                 clusters.computeIfAbsent(id, key -> new ClusterListeners(clusterSnapshot))
                         .update(clusterSnapshot, this::listener);
             }
@@ -229,7 +229,7 @@ public final class TcpProxy implements Consumer<ClusterState>, AutoCloseable {
     }
 
     /** Returns the declared listeners that are not open, with the reasons. */
-    public List<UnservedListener> unserved() {
+    public List<UnservedListener> unservedListeners() {
         List<UnservedListener> result = new ArrayList<>(serverSocketManager.failedListeners());
         synchronized (this) {
             result.addAll(portConflicts);

@@ -201,7 +201,7 @@ final class TcpSession {
             return;
         }
         if (!ignoreBackoff && !holdExpired) {
-            if (listener.isBackingOff()) {
+            if (listener.isBackingOffFromNodes()) {
                 return;
             }
             if (listener.isReadinessUnconfirmed()) {
@@ -209,7 +209,7 @@ final class TcpSession {
                 return;
             }
         }
-        Optional<TcpTarget> choice = listener.choose(tried);
+        Optional<TcpTarget> choice = listener.chooseTarget(tried);
         if (choice.isPresent()) {
             connectTo(choice.get());
             return;
@@ -319,7 +319,7 @@ final class TcpSession {
                 .ifPresent(version -> proxied.or(() -> ProxiedConnection.of(client.channel()))
                         .ifPresent(connection -> {
                             toNode.pipeline().addFirst(HAProxyMessageEncoder.INSTANCE);
-                            var _ = toNode.write(connection.header(version), toNode.voidPromise());
+                            var _ = toNode.write(connection.toHeader(version), toNode.voidPromise());
                             toNode.pipeline().remove(HAProxyMessageEncoder.INSTANCE);
                         }));
     }

@@ -39,14 +39,14 @@ public record TcpSettings(
         public ProxyProtocol {
             trusted = List.copyOf(trusted);
             // Fail at startup if a range is invalid.
-            var _ = addresses(trusted);
+            var _ = parseTrustedAddresses(trusted);
         }
 
-        TrustedAddresses addresses() {
-            return addresses(trusted);
+        TrustedAddresses parseTrustedAddresses() {
+            return parseTrustedAddresses(trusted);
         }
 
-        private static TrustedAddresses addresses(List<String> ranges) {
+        private static TrustedAddresses parseTrustedAddresses(List<String> ranges) {
             return new TrustedAddresses("holdfast.gateway.tcp.proxy-protocol.trusted", ranges);
         }
     }

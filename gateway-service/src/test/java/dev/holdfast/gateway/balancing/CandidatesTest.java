@@ -98,6 +98,6 @@ class CandidatesTest {
     }
 
     private static Candidates candidates(RoutedCluster cluster) {
-        return Candidates.of(cluster, Candidates.available(cluster.serving(), EjectedNodes.NONE));
+        return Candidates.of(cluster, Candidates.availableTargets(cluster.serving(), EjectedNodes.NONE));
     }
 }

@@ -86,7 +86,7 @@ class ClusterLoadBalancerTest {
         for (String expected : List.of("a", "b", "c")) {
             NodeRequest request = new NodeRequest(0, attempted, Map.of(), null, true);
             assertThat(balancer.hasUntried(request)).isTrue();
-            NodeInstance picked = pick(balancer, request);
+            SelectedNode picked = pick(balancer, request);
             assertThat(picked.getInstanceId()).isEqualTo(expected);
             attempted = attempted.with(picked.target());
         }
@@ -401,7 +401,7 @@ class ClusterLoadBalancerTest {
                 TestClusters.in("us", node("us2", 0)));
         declare(balancing, nodes, 3);
         ClusterLoadBalancer balancer = balancer(Optional.empty());
-        NodeInstance first = pick(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true));
+        SelectedNode first = pick(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true));
         while (!first.getInstanceId().equals("us1")) {
             first = pick(balancer, new NodeRequest(0, AttemptedNodes.NONE, Map.of(), null, true));
         }
@@ -490,9 +490,9 @@ class ClusterLoadBalancerTest {
         return picks;
     }
 
-    private static NodeInstance pick(ClusterLoadBalancer balancer, NodeRequest request) {
+    private static SelectedNode pick(ClusterLoadBalancer balancer, NodeRequest request) {
         Response<ServiceInstance> response =
                 balancer.choose(new DefaultRequest<>(request)).blockOptional().orElseThrow();
-        return (NodeInstance) Objects.requireNonNull(response.getServer());
+        return (SelectedNode) Objects.requireNonNull(response.getServer());
     }
 }

@@ -28,7 +28,7 @@ class ZoneAwareRoutingTest {
         double fromEach = 1.0 / capacity.size();
         Map<Locality, Double> received = new HashMap<>();
         capacity.forEach((local, zoneCapacity) -> {
-            Map<Locality, Double> shares = ZoneAwareRouting.shares(capacity, local);
+            Map<Locality, Double> shares = ZoneAwareRouting.trafficShares(capacity, local);
             assertThat(shares.get(local)).isCloseTo(Math.min(1, zoneCapacity / sum / fromEach), within(1e-9));
             shares.forEach((locality, share) -> received.merge(locality, share * fromEach, Double::sum));
         });

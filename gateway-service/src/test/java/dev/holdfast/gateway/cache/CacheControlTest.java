@@ -14,9 +14,9 @@ class CacheControlTest {
     void readsDirectivesInAnyCaseOverSeveralLines() {
         CacheControl control = CacheControl.of(List.of("Public, MAX-AGE=60 ,", " s-maxage=\"10\""));
         assertThat(control.has("public")).isTrue();
-        assertThat(control.seconds("max-age")).contains(Duration.ofMinutes(1));
-        assertThat(control.seconds("s-maxage")).contains(Duration.ofSeconds(10));
-        assertThat(control.seconds("stale-if-error")).isEmpty();
+        assertThat(control.durationOf("max-age")).contains(Duration.ofMinutes(1));
+        assertThat(control.durationOf("s-maxage")).contains(Duration.ofSeconds(10));
+        assertThat(control.durationOf("stale-if-error")).isEmpty();
     }
 
     @Test
@@ -27,11 +27,11 @@ class CacheControlTest {
 
     @Test
     void usesFirstOccurrenceAndTreatsInvalidNumberAsZero() {
-        assertThat(CacheControl.of(List.of("max-age=1, max-age=100")).seconds("max-age"))
+        assertThat(CacheControl.of(List.of("max-age=1, max-age=100")).durationOf("max-age"))
                 .contains(Duration.ofSeconds(1));
-        assertThat(CacheControl.of(List.of("max-age=-5")).seconds("max-age")).contains(Duration.ZERO);
-        assertThat(CacheControl.of(List.of("max-age=soon")).seconds("max-age")).contains(Duration.ZERO);
-        assertThat(CacheControl.of(List.of("max-age=99999999999999999999")).seconds("max-age"))
+        assertThat(CacheControl.of(List.of("max-age=-5")).durationOf("max-age")).contains(Duration.ZERO);
+        assertThat(CacheControl.of(List.of("max-age=soon")).durationOf("max-age")).contains(Duration.ZERO);
+        assertThat(CacheControl.of(List.of("max-age=99999999999999999999")).durationOf("max-age"))
                 .hasValueSatisfying(time -> assertThat(time).isGreaterThan(Duration.ofDays(365)));
     }
 
@@ -39,6 +39,6 @@ class CacheControlTest {
     void arbitraryInputDoesNotHideEarlierDirective(@ForAll String junk) {
         CacheControl control = CacheControl.of(List.of("no-store," + junk));
         assertThat(control.has("no-store")).isTrue();
-        control.directives().keySet().forEach(control::seconds);
+        control.directives().keySet().forEach(control::durationOf);
     }
 }

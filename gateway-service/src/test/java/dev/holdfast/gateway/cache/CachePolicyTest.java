@@ -190,8 +190,8 @@ class CachePolicyTest {
                     .forEach(name -> response.add(name, value));
             CachePolicy.freshness(headers(), 200, CachePolicy.revalidatedHeaders(response, response), NOW)
                     .ifPresent(cached ->
-                            cached.usability(CachePolicy.age(response), CacheControl.of(List.of(value)), HOUR));
-            assertThat(CachePolicy.age(response).toNanos()).isNotNegative();
+                            cached.usability(CachePolicy.parseAge(response), CacheControl.of(List.of(value)), HOUR));
+            assertThat(CachePolicy.parseAge(response).toNanos()).isNotNegative();
         }
     }
 

@@ -68,8 +68,8 @@ class CacheStoreTest {
             store.put(key("/" + i), response(5_000, Map.of()), 0);
         }
         assertThat(store.estimatedBytes()).isBetween(50_000L, 102_400L);
-        assertThat(store.fitsEntry(10_240)).isTrue();
-        assertThat(store.fitsEntry(10_241)).isFalse();
+        assertThat(store.fitsInEntry(10_240)).isTrue();
+        assertThat(store.fitsInEntry(10_241)).isFalse();
         for (int i = 0; i < 10; i++) {
             assertThat(store.tryReserve(0, 10_240)).isTrue();
         }

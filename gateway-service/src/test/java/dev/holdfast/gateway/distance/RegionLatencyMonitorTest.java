@@ -53,7 +53,7 @@ class RegionLatencyMonitorTest {
             String[] parts = text.split("=", 2);
             known.put(new RegionId(parts[0]), Duration.ofNanos((long) (Double.parseDouble(parts[1]) * 1e6)));
         }
-        assertThat(RegionRanking.next(regions(before), known)).isEqualTo(regions(expected));
+        assertThat(RegionRanking.rerank(regions(before), known)).isEqualTo(regions(expected));
     }
 
     private static List<String> words(String text) {
@@ -78,24 +78,24 @@ class RegionLatencyMonitorTest {
             times.put(3, Duration.ofMillis(20));
             declare(RegionPolicy.LATENCY);
             monitor.measure();
-            assertThat(monitor.nearest()).as("the fastest node in eu is used").isEqualTo(regions("eu us"));
+            assertThat(monitor.nearestRegions()).as("the fastest node in eu is used").isEqualTo(regions("eu us"));
             times.put(2, Duration.ofMillis(30));
             monitor.measure();
-            assertThat(monitor.nearest())
+            assertThat(monitor.nearestRegions())
                     .as("a single slow sample does not change the order")
                     .isEqualTo(regions("eu us"));
             for (int i = 0; i < 10; i++) {
                 monitor.measure();
             }
-            assertThat(monitor.nearest()).isEqualTo(regions("us eu"));
+            assertThat(monitor.nearestRegions()).isEqualTo(regions("us eu"));
             times.remove(3);
             monitor.measure();
             monitor.measure();
-            assertThat(monitor.nearest())
+            assertThat(monitor.nearestRegions())
                     .as("two failed measurements are tolerated")
                     .isEqualTo(regions("us eu"));
             monitor.measure();
-            assertThat(monitor.nearest()).isEqualTo(regions("eu"));
+            assertThat(monitor.nearestRegions()).isEqualTo(regions("eu"));
             assertThat(monitor.latencies().get(new RegionId("us")))
                     .satisfies(us -> assertThat(us.loss()).isCloseTo(0.27, within(0.01)));
         }
@@ -114,7 +114,7 @@ class RegionLatencyMonitorTest {
                             new ClusterId("down"), cluster(false, at(1, "eu"), at(2, "eu"), at(3, "eu")),
                             new ClusterId("up"), cluster(true, at(4, "eu"), at(5, "us")))));
             monitor.measure();
-            assertThat(monitor.nearest()).containsExactlyInAnyOrderElementsOf(regions("eu us"));
+            assertThat(monitor.nearestRegions()).containsExactlyInAnyOrderElementsOf(regions("eu us"));
         }
     }
 

@@ -41,7 +41,7 @@ class AddressWatcherTest {
         DisposableServer old = serve("127.0.0.1", 0, protocol);
         DisposableServer moved = serve("127.0.0.2", old.port(), protocol);
         try {
-            HttpClient client = pool.forRetryable().protocol(protocol);
+            HttpClient client = pool.retryableClient().protocol(protocol);
             Callable<String> get = () -> client.get()
                     .uri("http://app.test:" + old.port())
                     .responseContent()

@@ -76,7 +76,7 @@ class PathNormalizerTest {
     })
     void forwardsQueryUnchangedAndPathAsConfigured(boolean normalize, String received, String expected) {
         PathNormalizer paths = new PathNormalizer(new PathSettings(normalize, false, EncodedSlashes.KEEP));
-        String normalized = Objects.requireNonNull(paths.normalize(RequestTarget.encoded(received)));
+        String normalized = Objects.requireNonNull(paths.normalize(RequestTarget.percentEncode(received)));
         assertThat(Objects.requireNonNullElse(paths.forwardedTarget(received, normalized), normalized))
                 .isEqualTo(expected);
     }

@@ -27,24 +27,24 @@ class RequestTargetTest {
                 "* *"
             })
     void encodesCharactersInvalidInUri(String received, String encoded) {
-        assertThat(RequestTarget.encoded(received)).isEqualTo(encoded);
+        assertThat(RequestTarget.percentEncode(received)).isEqualTo(encoded);
     }
 
     @Test
     void encodesEachByteAbove127() {
-        assertThat(RequestTarget.encoded("/\u00c3\u00bc\u0000")).isEqualTo("/%C3%BC%00");
+        assertThat(RequestTarget.percentEncode("/\u00c3\u00bc\u0000")).isEqualTo("/%C3%BC%00");
     }
 
     @Test
     void leavesValidUriUnchanged() {
         String uri = "/a%2Fb/%C3%BC;v=1/~x?q=%20x&r=a+b/?:@!$'()*,[]";
-        assertThat(RequestTarget.encoded(uri)).isSameAs(uri);
+        assertThat(RequestTarget.percentEncode(uri)).isSameAs(uri);
     }
 
     @Property(tries = 2000)
     void producesValidUriFromAnyInput(@ForAll @CharRange(from = '\u0000', to = '\u00ff') String received) {
-        String encoded = RequestTarget.encoded("/" + received);
+        String encoded = RequestTarget.percentEncode("/" + received);
         assertThatCode(() -> new URI("http://host" + encoded)).doesNotThrowAnyException();
-        assertThat(RequestTarget.encoded(encoded)).isEqualTo(encoded);
+        assertThat(RequestTarget.percentEncode(encoded)).isEqualTo(encoded);
     }
 }

@@ -62,7 +62,7 @@ final class SimulatedCluster {
     void openEndlessStreams(int requests) {
         for (int i = 0; i < requests; i++) {
             admission.tryAdmit(ADAPTIVE, Priority.NORMAL, Priority.HIGH);
-            admission.releasePending();
+            admission.decrementPendingCount();
         }
     }
 
@@ -106,7 +106,7 @@ final class SimulatedCluster {
                 latencies += now - next.arrival().at();
                 completed.merge(next.arrival().priority(), 1, Integer::sum);
                 admission.recordLatency((long) (now - next.arrival().at()), (long) now);
-                admission.releasePending();
+                admission.decrementPendingCount();
                 admission.release();
             }
             while (inProgress.size() < workers && !waiting.isEmpty()) {

@@ -84,13 +84,13 @@ class RateLimitTest {
     }
 
     private static String network(String address) {
-        return ClientKeys.network(InetAddress.ofLiteral(address));
+        return ClientKeys.networkKey(InetAddress.ofLiteral(address));
     }
 
     @Test
     void hashesLongKeys() {
-        assertThat(ClientKeys.bounded("x".repeat(10_000)))
+        assertThat(ClientKeys.hashIfTooLong("x".repeat(10_000)))
                 .hasSize(64)
-                .isNotEqualTo(ClientKeys.bounded("x".repeat(10_001)));
+                .isNotEqualTo(ClientKeys.hashIfTooLong("x".repeat(10_001)));
     }
 }

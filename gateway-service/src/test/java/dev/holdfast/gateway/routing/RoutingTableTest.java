@@ -168,7 +168,7 @@ class RoutingTableTest {
                 .containsExactly("n1 healthy");
 
         PrimaryRecord designated = steady.with(steady.primaryState()
-                        .designate(new NodeId("n2"), new WalPosition(1, Lsn.ZERO), SyncQuorum.NONE, SyncQuorum.NONE, 2))
+                        .designatePrimary(new NodeId("n2"), new WalPosition(1, Lsn.ZERO), SyncQuorum.NONE, SyncQuorum.NONE, 2))
                 .transitionTo(FailoverPhase.PROMOTING, Instant.EPOCH, Optional.empty());
         assertThat(serving(Optional.of(designated))).isEmpty();
         assertThat(serving(Optional.of(

@@ -90,25 +90,25 @@ class ServerSocketManagerTest {
     void reportsPortInUseAndBindsItOnceFree() throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             gateway.applyState(orders.readWrite(other.getLocalPort()));
-            await().until(() -> !gateway.proxy.unserved().isEmpty());
-            assertThat(gateway.proxy.unserved()).singleElement().satisfies(unserved -> {
+            await().until(() -> !gateway.proxy.unservedListeners().isEmpty());
+            assertThat(gateway.proxy.unservedListeners()).singleElement().satisfies(unserved -> {
                 assertThat(unserved.port()).isEqualTo(other.getLocalPort());
                 assertThat(unserved.listener()).hasToString("read-write listener of cluster orders");
             });
             assertThat(gateway.meter("unserved")).isEqualTo(1);
         }
         connectedTo(one, orders.listeners().readWrite().orElseThrow());
-        assertThat(gateway.proxy.unserved()).isEmpty();
+        assertThat(gateway.proxy.unservedListeners()).isEmpty();
     }
 
     @Test
     void stopsRetryingPortThatIsNoLongerDeclared() throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             gateway.applyState(orders.readWrite(other.getLocalPort()));
-            await().until(() -> !gateway.proxy.unserved().isEmpty());
+            await().until(() -> !gateway.proxy.unservedListeners().isEmpty());
             gateway.applyState(orders.readWrite(port));
             connectedTo(one, port);
-            assertThat(gateway.proxy.unserved()).isEmpty();
+            assertThat(gateway.proxy.unservedListeners()).isEmpty();
         }
     }
 
@@ -117,7 +117,7 @@ class ServerSocketManagerTest {
         int own = FreePort.find();
         try (TcpProxyFixture other = new TcpProxyFixture(Set.of(own), UnaryOperator.identity())) {
             other.applyState(orders.readWrite(own));
-            assertThat(other.proxy.unserved())
+            assertThat(other.proxy.unservedListeners())
                     .singleElement()
                     .satisfies(unserved -> assertThat(unserved.reason()).contains("reserved by the gateway"));
             awaitClosed(own);

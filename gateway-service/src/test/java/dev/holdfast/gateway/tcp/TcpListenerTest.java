@@ -41,11 +41,11 @@ class TcpListenerTest {
         // The periodic probe.
         listener.probePrimary();
         assertThat(pendingProbes).hasSize(1);
-        assertThat(listener.choose(Set.of())).isEmpty();
+        assertThat(listener.chooseTarget(Set.of())).isEmpty();
 
         pendingProbes.remove().accept(PrimaryProbe.Result.READY);
         assertThat(listener.isReadinessUnconfirmed()).isFalse();
-        assertThat(listener.choose(Set.of())).contains(PROMOTED);
+        assertThat(listener.chooseTarget(Set.of())).contains(PROMOTED);
 
         listener.probePrimary();
         pendingProbes.remove().accept(PrimaryProbe.Result.NOT_READY);

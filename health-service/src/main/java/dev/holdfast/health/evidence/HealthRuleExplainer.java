@@ -43,7 +43,7 @@ final class HealthRuleExplainer {
                             .filter(opinion -> opinion.opinion() == Opinion.DOWN)
                             .filter(opinion -> FlapDampingRule.isFlapping(opinion.falls(), damping))
                             .count();
-                    return dampingObservers > 0 && tally.voting() - dampingObservers < tally.quorum();
+                    return dampingObservers > 0 && tally.voterCount() - dampingObservers < tally.quorum();
                 })
                 .map(damping -> now.plus(damping.recoveryPeriod()));
     }

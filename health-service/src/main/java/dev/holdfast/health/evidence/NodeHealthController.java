@@ -64,7 +64,7 @@ class NodeHealthController {
                         observer.location(),
                         observer.live(),
                         observer.isolated(),
-                        observer.votes(),
+                        observer.canVote(),
                         observer.declaredObservers(),
                         observer.heartbeatAt()))
                 .toList());
@@ -80,7 +80,7 @@ class NodeHealthController {
         if (!localObserver.isKnownNode(id)) {
             store.read(view -> NodeLookup.requireNode(view, id));
         }
-        localObserver.hint(id);
+        localObserver.requestEarlyCheck(id);
     }
 
     private NodeHealthView explain(StateView view, Node node) {

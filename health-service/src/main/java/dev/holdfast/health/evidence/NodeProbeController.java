@@ -42,12 +42,12 @@ class NodeProbeController implements NodeProbeApi {
                 .timeout(timeout.multipliedBy(2).plus(TIMEOUT_MARGIN))
                 .onErrorMap(
                         TimeoutException.class,
-                        timedOut -> unavailable("The check of node " + id + " timed out. Retry the request."))
+                        timedOut -> unavailableProblem("The check of node " + id + " timed out. Retry the request."))
                 .blockOptional()
-                .orElseThrow(() -> unavailable("This observer has not loaded node " + id + " yet. Retry in a second."));
+                .orElseThrow(() -> unavailableProblem("This observer has not loaded node " + id + " yet. Retry in a second."));
     }
 
-    private static ProblemException unavailable(String detail) {
+    private static ProblemException unavailableProblem(String detail) {
         return new ProblemException(ProblemCode.SERVICE_UNAVAILABLE, detail);
     }
 }

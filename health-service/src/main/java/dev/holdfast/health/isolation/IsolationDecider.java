@@ -30,8 +30,8 @@ public final class IsolationDecider {
     }
 
     private static IsolationDecision decideIsolation(IsolationSnapshot snapshot) {
-        int total = snapshot.reachability().total();
-        int failing = snapshot.reachability().failingSuddenly();
+        int total = snapshot.reachability().nodeCount();
+        int failing = snapshot.reachability().suddenlyFailingCount();
         if (total < snapshot.settings().minimumTargets()) {
             return new Connected(failing, total);
         }
@@ -54,7 +54,7 @@ public final class IsolationDecider {
 
     private static IsolationDecision decideRejoin(IsolationSnapshot snapshot) {
         ReachabilitySummary summary = snapshot.reachability();
-        int total = summary.total();
+        int total = summary.nodeCount();
         int failing = (int) summary.nodes().stream()
                 .filter(node -> node.failingSince().isPresent() || !node.wasCheckedSince(snapshot.suspectedSince()))
                 .count();

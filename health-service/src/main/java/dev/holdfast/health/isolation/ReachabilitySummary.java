@@ -41,11 +41,11 @@ public final class ReachabilitySummary {
         return nodes;
     }
 
-    public int total() {
+    public int nodeCount() {
         return nodes.size();
     }
 
-    int failingSuddenly() {
+    int suddenlyFailingCount() {
         return nodes.size() - notFailingSuddenly.size();
     }
 

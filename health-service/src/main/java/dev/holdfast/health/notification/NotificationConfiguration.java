@@ -34,6 +34,6 @@ class NotificationConfiguration {
                         runtime.nanoClock(),
                         runtime.meters()))
                 .toList();
-        return NotificationReconciler.controller(runtime, deliveries, LEASE_DURATION);
+        return NotificationReconciler.newController(runtime, deliveries, LEASE_DURATION);
     }
 }

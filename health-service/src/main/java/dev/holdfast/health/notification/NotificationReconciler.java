@@ -32,9 +32,9 @@ final class NotificationReconciler implements Reconciler<Webhook> {
     }
 
     /** Returns a controller that is not started yet. */
-    static Controller<Webhook> controller(
+    static Controller<Webhook> newController(
             ReconcilerRuntime runtime, List<WebhookDelivery> deliveries, Duration leaseDuration) {
-        return runtime.controller(
+        return runtime.newController(
                 new ControllerOptions(
                         "notifications", Math.max(1, deliveries.size()), leaseDuration, leaseDuration.dividedBy(4)),
                 new NotificationReconciler(deliveries));

@@ -46,7 +46,7 @@ public record NotificationSettings(
         for (Webhook webhook : webhooks) {
             if (!urls.add(webhook.url())) {
                 throw new IllegalArgumentException("holdfast.notifications.webhooks has a duplicate URL for "
-                        + webhook.host() + "; list all of its events in one entry");
+                        + webhook.origin() + "; list all of its events in one entry");
             }
         }
     }
@@ -107,7 +107,7 @@ public record NotificationSettings(
         }
 
         /** Returns the URL for logs and metrics, without the credentials, path and query, which may be secret. */
-        String host() {
+        String origin() {
             return url.getScheme() + "://" + url.getHost() + (url.getPort() == -1 ? "" : ":" + url.getPort());
         }
 
@@ -118,7 +118,7 @@ public record NotificationSettings(
 
         @Override
         public String toString() {
-            return "Webhook[" + host() + ", " + events + "]";
+            return "Webhook[" + origin() + ", " + events + "]";
         }
     }
 }

@@ -70,13 +70,13 @@ final class WebhookDelivery {
         this.sender = sender;
         this.maxRetryDuration = maxRetryDuration;
         this.nanoClock = nanoClock;
-        this.delivered = counter(meters, "delivered");
-        this.failed = counter(meters, "failed");
-        this.aborted = counter(meters, "aborted");
+        this.delivered = registerCounter(meters, "delivered");
+        this.failed = registerCounter(meters, "failed");
+        this.aborted = registerCounter(meters, "aborted");
         webhook.events().stream()
                 .filter(name -> EventType.of(name) == EventType.UNKNOWN)
                 .forEach(name -> log.warn(
-                        "webhook {}: {} is not a built-in event type; check its spelling", webhook.host(), name));
+                        "webhook {}: {} is not a built-in event type; check its spelling", webhook.origin(), name));
     }
 
     String consumerId() {
@@ -106,7 +106,7 @@ final class WebhookDelivery {
             Revision latest = store.read(view -> view.revision());
             log.error(
                     "webhook {}: events after revision {} were pruned before delivery; continuing from revision {}",
-                    webhook.host(),
+                    webhook.origin(),
                     cursor,
                     latest);
             aborted.increment();
@@ -116,7 +116,7 @@ final class WebhookDelivery {
         Revision processed = cursor;
         for (JournalEvent event : events.get()) {
             if (matchesFilter(event.entry())) {
-                Optional<Duration> retry = attempt(event);
+                Optional<Duration> retry = attemptDelivery(event);
                 advanceCursor(lease, cursor, retry.isPresent() ? processed : event.revision());
                 return Optional.of(retry.orElse(Duration.ZERO));
             }
@@ -158,19 +158,19 @@ final class WebhookDelivery {
                 change.advanceCursor(consumerId(), change.revision());
                 return change.revision();
             });
-            log.info("webhook {}: registered; sending events after revision {}", webhook.host(), initialCursor);
+            log.info("webhook {}: registered; sending events after revision {}", webhook.origin(), initialCursor);
         }
         return initialCursor;
     }
 
     /** Sends the event. Returns the retry delay, or empty if the event was delivered or dropped. */
-    private Optional<Duration> attempt(JournalEvent event) throws InterruptedException {
+    private Optional<Duration> attemptDelivery(JournalEvent event) throws InterruptedException {
         Optional<String> failure = sender.send(webhook, event);
         if (failure.isEmpty()) {
             if (failures > 0) {
                 log.info(
                         "webhook {}: revision {} delivered after {} failures",
-                        webhook.host(),
+                        webhook.origin(),
                         event.revision(),
                         failures);
             }
@@ -190,7 +190,7 @@ final class WebhookDelivery {
         if (now - failingSince >= maxRetryDuration.toNanos()) {
             log.error(
                     "webhook {}: dropped revision {} ({}) after {} failures in {}; last error: {}",
-                    webhook.host(),
+                    webhook.origin(),
                     event.revision(),
                     event.entry().message(),
                     failures,
@@ -202,7 +202,7 @@ final class WebhookDelivery {
         Duration delay = Duration.ofMillis(BACKOFF.apply(failures));
         log.warn(
                 "webhook {}: delivery of revision {} failed: {}; retrying in {}",
-                webhook.host(),
+                webhook.origin(),
                 event.revision(),
                 failure.get(),
                 delay);
@@ -220,10 +220,10 @@ final class WebhookDelivery {
         });
     }
 
-    private Counter counter(MeterRegistry meters, String result) {
+    private Counter registerCounter(MeterRegistry meters, String result) {
         return Counter.builder("holdfast.notifications")
                 .description("Deliveries by webhook host. Results: delivered, failed (retried later), aborted")
-                .tag("webhook", webhook.host())
+                .tag("webhook", webhook.origin())
                 .tag("result", result)
                 .register(meters);
     }

@@ -96,7 +96,7 @@ final class HeartbeatLoop implements Disposable {
         Map<ObserverId, Vote> currentVoters = observers.stream()
                 .filter(Observer::live)
                 .collect(Collectors.toUnmodifiableMap(
-                        Observer::id, observer -> new Vote(observer.votes(), observer.declaredObservers())));
+                        Observer::id, observer -> new Vote(observer.canVote(), observer.declaredObservers())));
         boolean votersChanged = !currentVoters.equals(voters);
         voters = currentVoters;
         if (votersChanged) {

@@ -63,22 +63,22 @@ public final class LocalObserver implements SmartLifecycle {
 
     /** Returns this observer's latest check of the node. */
     public Optional<ProbeResult> lastProbe(NodeId node) {
-        return current().flatMap(observer -> observer.tracker().lastProbe(node));
+        return currentRuntime().flatMap(observer -> observer.tracker().lastProbe(node));
     }
 
     /** Returns the state derived from this observer's checks of the node. */
     public Optional<NodeCheckState> checkState(NodeId node) {
-        return current().flatMap(observer -> observer.tracker().checkState(node));
+        return currentRuntime().flatMap(observer -> observer.tracker().checkState(node));
     }
 
     /** Returns until when a flapping node must pass every check of this observer to be UP again. */
     public Optional<Instant> dampedUntil(NodeId node) {
-        return current().flatMap(observer -> observer.tracker().dampedUntil(node));
+        return currentRuntime().flatMap(observer -> observer.tracker().dampedUntil(node));
     }
 
     /** Returns how the cluster's dependencies affect the checks of its nodes. */
     public DependencyStatus dependencyStatus(ClusterId cluster) {
-        return current()
+        return currentRuntime()
                 .map(observer -> observer.tracker().dependencyStatus(cluster))
                 .orElse(DependencyStatus.NONE);
     }
@@ -90,7 +90,7 @@ public final class LocalObserver implements SmartLifecycle {
 
     /** Returns the type of the node's check in this observer's copy of the topology. */
     public Optional<CheckType> checkType(NodeId node) {
-        return current()
+        return currentRuntime()
                 .flatMap(observer -> observer.target(node))
                 .map(target -> target.check().type());
     }
@@ -100,12 +100,12 @@ public final class LocalObserver implements SmartLifecycle {
      * node is unknown.
      */
     public Mono<ProbeResult> checkNow(NodeId node) {
-        return current().map(observer -> observer.checkNow(node)).orElseGet(Mono::empty);
+        return currentRuntime().map(observer -> observer.checkNow(node)).orElseGet(Mono::empty);
     }
 
     /** Checks the node soon, unless it just had an extra check. */
-    public void hint(NodeId node) {
-        current().ifPresent(observer -> observer.scheduler().hint(List.of(node)));
+    public void requestEarlyCheck(NodeId node) {
+        currentRuntime().ifPresent(observer -> observer.scheduler().requestEarlyChecks(List.of(node)));
     }
 
     @Override
@@ -125,7 +125,7 @@ public final class LocalObserver implements SmartLifecycle {
         if (replica != null) {
             replica.close();
         }
-        current().ifPresent(ObserverRuntime::dispose);
+        currentRuntime().ifPresent(ObserverRuntime::dispose);
     }
 
     @Override
@@ -133,7 +133,7 @@ public final class LocalObserver implements SmartLifecycle {
         return running;
     }
 
-    private Optional<ObserverRuntime> current() {
+    private Optional<ObserverRuntime> currentRuntime() {
         return Optional.ofNullable(runtime);
     }
 

@@ -104,7 +104,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
                         .map(Node::region)
                         .distinct()
                         .<MultiGauge.Row<?>>map(region -> MultiGauge.Row.of(
-                                Tags.of("region", region.value()), tracker, source -> countDown(source, state, region)))
+                                Tags.of("region", region.value()), tracker, source -> countDownNodes(source, state, region)))
                         .toList(),
                 true);
     }
@@ -114,7 +114,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
     }
 
     /** Counts when the metric is read, rather than on every state change. */
-    private static long countDown(OpinionTracker tracker, ClusterState state, RegionId region) {
+    private static long countDownNodes(OpinionTracker tracker, ClusterState state, RegionId region) {
         return nodes(state)
                 .filter(node -> node.region().equals(region))
                 .filter(node -> tracker.currentOpinion(node.id())
@@ -159,12 +159,12 @@ final class ObserverRuntime implements OpinionListener, Disposable {
 
     @Override
     public void opinionChanged(NodeId node) {
-        publisher.opinionChanged(node);
+        publisher.onOpinionChanged(node);
     }
 
     @Override
     public void isolationChanged() {
-        publisher.isolationChanged();
+        publisher.onIsolationChanged();
     }
 
     @Override
@@ -174,7 +174,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
 
     @Override
     public void requestRechecks(Set<NodeId> nodes) {
-        scheduler.hint(nodes);
+        scheduler.requestEarlyChecks(nodes);
     }
 
     @Override
@@ -198,7 +198,7 @@ final class ObserverRuntime implements OpinionListener, Disposable {
                         source -> source.isolation().isolated() ? 1 : 0)
                 .description("1 while this observer considers itself isolated and does not vote, otherwise 0")
                 .register(meters);
-        Gauge.builder("holdfast.health.publish.backlog", publisher, OpinionPublisher::backlog)
+        Gauge.builder("holdfast.health.publish.backlog", publisher, OpinionPublisher::backlogSize)
                 .description("Nodes whose opinion is waiting to be published")
                 .register(meters);
     }

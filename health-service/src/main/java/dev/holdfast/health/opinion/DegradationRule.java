@@ -12,7 +12,7 @@ public final class DegradationRule {
     private DegradationRule() {}
 
     /** Returns the new number of consecutive checks that contradict the current flag. */
-    public static int countContrary(int before, boolean degraded, ProbeOutcome outcome) {
+    public static int countContraryOutcomes(int before, boolean degraded, ProbeOutcome outcome) {
         boolean contrary = outcome.isSuccess() && (outcome == ProbeOutcome.DEGRADED) != degraded;
         return contrary ? before + 1 : 0;
     }

@@ -70,14 +70,14 @@ final class ConnectionState extends ChannelInboundHandlerAdapter {
         if (tls != null) {
             tls.handshakeFuture().addListener(done -> {
                 if (done.isSuccess()) {
-                    certificateExpires = expiry(tls);
+                    certificateExpires = readCertificateExpiry(tls);
                 }
             });
         }
         context.fireChannelActive();
     }
 
-    private static Optional<Instant> expiry(SslHandler tls) {
+    private static Optional<Instant> readCertificateExpiry(SslHandler tls) {
         try {
             Certificate peerCertificate = tls.engine().getSession().getPeerCertificates()[0];
             return peerCertificate instanceof X509Certificate certificate

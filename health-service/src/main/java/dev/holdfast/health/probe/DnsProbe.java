@@ -29,7 +29,7 @@ final class DnsProbe implements ProtocolProbe {
     @Override
     public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {
         DnsCheck check = target.check().dns().orElseThrow();
-        Message query = query(check);
+        Message query = buildQuery(check);
         return client.host(target.checkAddress().host())
                 .port(target.checkAddress().port())
                 .connect()
@@ -64,10 +64,10 @@ final class DnsProbe implements ProtocolProbe {
                         question,
                         records.isEmpty()
                                 ? "present (truncated response)"
-                                : ProbeOutput.quoted(records.getFirst().rdataToString())));
+                                : ProbeOutput.quoteExcerpt(records.getFirst().rdataToString())));
     }
 
-    private static Message query(DnsCheck check) {
+    private static Message buildQuery(DnsCheck check) {
         try {
             Name name = Name.fromString(check.name(), Name.root);
             return Message.newQuery(

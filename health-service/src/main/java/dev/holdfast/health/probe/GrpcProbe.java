@@ -50,7 +50,7 @@ final class GrpcProbe implements ProtocolProbe {
         HealthCheck check = target.check();
         GrpcCheck grpc = check.grpc().orElse(GrpcCheck.DEFAULT);
         HttpClient client = grpc.tls() ? secure.forTarget(target) : plain;
-        return client.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, NettyProber.millis(check.timeout()))
+        return client.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, NettyProber.toPositiveMillis(check.timeout()))
                 .doOnChannelInit((observer, channel, node) -> {
                     if (channel.parent() == null || channel.pipeline().get(ConnectionState.class) == null) {
                         channel.pipeline().addFirst(state);
@@ -83,17 +83,17 @@ final class GrpcProbe implements ProtocolProbe {
             return Mono.just(status == SERVING ? ProbeOutput.success(detail) : ProbeOutput.unexpected(detail));
         }
         if (response.responseHeaders().contains("grpc-status")) {
-            return Mono.just(errorStatus(response.responseHeaders()));
+            return Mono.just(errorStatusOutput(response.responseHeaders()));
         }
         return response.trailerHeaders()
-                .map(GrpcProbe::errorStatus)
+                .map(GrpcProbe::errorStatusOutput)
                 .defaultIfEmpty(ProbeOutput.unexpected("received status %d without a gRPC response"
                         .formatted(response.status().code())));
     }
 
-    private static ProbeOutput errorStatus(HttpHeaders headers) {
+    private static ProbeOutput errorStatusOutput(HttpHeaders headers) {
         return ProbeOutput.unexpected("gRPC health check failed with status %s %s"
-                .formatted(headers.get("grpc-status", "none"), ProbeOutput.quoted(headers.get("grpc-message", ""))));
+                .formatted(headers.get("grpc-status", "none"), ProbeOutput.quoteExcerpt(headers.get("grpc-message", ""))));
     }
 
     private static byte[] encodeRequest(String service) {

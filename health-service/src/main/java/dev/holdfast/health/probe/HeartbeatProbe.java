@@ -104,7 +104,7 @@ final class HeartbeatProbe implements ProtocolProbe {
             arrivals = heartbeats.entrySet().stream()
                     .collect(Collectors.toUnmodifiableMap(
                             Map.Entry::getKey,
-                            heartbeat -> arrival(heartbeat.getKey(), heartbeat.getValue(), now, sinceLastRead)));
+                            heartbeat -> trackArrival(heartbeat.getKey(), heartbeat.getValue(), now, sinceLastRead)));
             return new Snapshot(since, arrivals);
         } catch (StoreUnavailableException e) {
             reachableSince = Optional.empty();
@@ -112,7 +112,7 @@ final class HeartbeatProbe implements ProtocolProbe {
         }
     }
 
-    private Arrival arrival(NodeId node, Heartbeat heartbeat, long now, long sinceLastRead) {
+    private Arrival trackArrival(NodeId node, Heartbeat heartbeat, long now, long sinceLastRead) {
         Arrival known = arrivals.get(node);
         if (known != null && known.beat().equals(heartbeat.at())) {
             return known;

@@ -26,7 +26,7 @@ final class HttpExpectation {
     HttpExpectation(HealthCheck check) {
         http = check.http().orElse(HttpCheck.DEFAULT);
         requestSuffix = " from " + http.method() + " " + check.path();
-        statuses = statuses(check.expectedStatus());
+        statuses = parseStatuses(check.expectedStatus());
         pattern = http.expectedPattern().map(Pattern::compile);
     }
 
@@ -46,7 +46,7 @@ final class HttpExpectation {
                 return ProbeOutput.unexpected(
                         value == null
                                 ? "%s, but header %s is missing".formatted(detail, expected.getKey())
-                                : "%s, but %s is %s".formatted(detail, expected.getKey(), ProbeOutput.quoted(value)));
+                                : "%s, but %s is %s".formatted(detail, expected.getKey(), ProbeOutput.quoteExcerpt(value)));
             }
         }
         return ProbeOutput.success(detail);
@@ -65,10 +65,10 @@ final class HttpExpectation {
 
     private Optional<String> findMismatch(String text) {
         if (http.expectedText().filter(expected -> !text.contains(expected)).isPresent()) {
-            return Optional.of("the body does not contain the expected text: " + ProbeOutput.quoted(text));
+            return Optional.of("the body does not contain the expected text: " + ProbeOutput.quoteExcerpt(text));
         }
         if (pattern.filter(expected -> !expected.matcher(text).find()).isPresent()) {
-            return Optional.of("the body does not match the expected pattern: " + ProbeOutput.quoted(text));
+            return Optional.of("the body does not match the expected pattern: " + ProbeOutput.quoteExcerpt(text));
         }
         return http.expectedJson().isEmpty() ? Optional.empty() : findJsonMismatch(text, http.expectedJson());
     }
@@ -78,7 +78,7 @@ final class HttpExpectation {
         try {
             document = JSON.readValue(text, Object.class);
         } catch (JacksonException e) {
-            return Optional.of("the body is not JSON: " + ProbeOutput.quoted(text));
+            return Optional.of("the body is not JSON: " + ProbeOutput.quoteExcerpt(text));
         }
         for (Map.Entry<String, String> field : expected.entrySet()) {
             String value;
@@ -88,7 +88,7 @@ final class HttpExpectation {
                 return Optional.of("the body has no field " + field.getKey());
             }
             if (!field.getValue().equals(value)) {
-                return Optional.of("%s is %s".formatted(field.getKey(), ProbeOutput.quoted(value)));
+                return Optional.of("%s is %s".formatted(field.getKey(), ProbeOutput.quoteExcerpt(value)));
             }
         }
         return Optional.empty();
@@ -99,7 +99,7 @@ final class HttpExpectation {
      *
      * @param expected statuses and ranges, such as {@code 200,301-302}
      */
-    private static BitSet statuses(String expected) {
+    private static BitSet parseStatuses(String expected) {
         BitSet statuses = new BitSet();
         for (String range : expected.split(", ?", -1)) {
             int lowest = Integer.parseInt(range.substring(0, 3));

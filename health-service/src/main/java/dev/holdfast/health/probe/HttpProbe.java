@@ -54,15 +54,15 @@ final class HttpProbe implements ProtocolProbe {
     }
 
     private Mono<ProbeOutput> executeOnNewConnection(CheckTarget target, ConnectionState state) {
-        return connector.open(target, state).flatMap(channel -> {
-            ProbeConnection connection = new ProbeConnection(target, channel, state, lifetime(target.node()), pool);
+        return connector.openChannel(target, state).flatMap(channel -> {
+            ProbeConnection connection = new ProbeConnection(target, channel, state, connectionLifetime(target.node()), pool);
             channel.pipeline().addLast(new ResponseDecoder(target), connection);
             return connection.execute();
         });
     }
 
     /** Varies by node, so that nodes that were discovered together do not keep reconnecting at the same time. */
-    private static Duration lifetime(NodeId node) {
+    private static Duration connectionLifetime(NodeId node) {
         long atLeast = MAX_CONNECTION_AGE.toMillis() / 2;
         return Duration.ofMillis(atLeast + Math.floorMod(node.hashCode(), atLeast));
     }

@@ -57,7 +57,7 @@ public final class NettyProber implements Prober {
         this.clock = clock;
         this.timers = timers;
         HttpClient requests = HttpClient.create(ConnectionProvider.newConnection())
-                .runOn(SocketConnector.shared(loops), SocketConnector.NATIVE)
+                .runOn(SocketConnector.sharedLoops(loops), SocketConnector.NATIVE)
                 .disableRetry(true)
                 .followRedirect(false)
                 .resolver(names -> names.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL))
@@ -134,7 +134,7 @@ public final class NettyProber implements Prober {
                 .filter(bound -> latency.compareTo(bound) > 0)
                 .isPresent();
         return slow && output.outcome().isSuccess()
-                ? new ProbeOutput(ProbeOutcome.DEGRADED, "%s, after %d ms".formatted(output.detail(), millis(latency)))
+                ? new ProbeOutput(ProbeOutcome.DEGRADED, "%s, after %d ms".formatted(output.detail(), toPositiveMillis(latency)))
                 : output;
     }
 
@@ -148,9 +148,9 @@ public final class NettyProber implements Prober {
             case TimeoutException _
             when state.partialResponse().isPresent() ->
                 ProbeOutput.unexpected("received %s, but not the expected response within %d ms"
-                        .formatted(state.partialResponse().get(), millis(check.timeout())));
+                        .formatted(state.partialResponse().get(), toPositiveMillis(check.timeout())));
             case TimeoutException _, io.netty.channel.ConnectTimeoutException _ ->
-                new ProbeOutput(ProbeOutcome.TIMEOUT, "no response within %d ms".formatted(millis(check.timeout())));
+                new ProbeOutput(ProbeOutcome.TIMEOUT, "no response within %d ms".formatted(toPositiveMillis(check.timeout())));
             case java.net.NoRouteToHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "no route to the node");
             case ConnectException _, PortUnreachableException _ ->
                 new ProbeOutput(ProbeOutcome.REFUSED, "connection refused");
@@ -170,7 +170,7 @@ public final class NettyProber implements Prober {
         };
     }
 
-    static int millis(Duration timeout) {
+    static int toPositiveMillis(Duration timeout) {
         return Math.max(1, Math.toIntExact(timeout.toMillis()));
     }
 }

@@ -36,7 +36,7 @@ final class PauseDetector {
     }
 
     /** Returns the total pause time since {@code time}. Pauses of one tick or less are not detected. */
-    Duration pausedSince(Duration time) {
+    Duration pausedTimeSince(Duration time) {
         return pauses.stream()
                 .filter(pause -> pause.until().compareTo(time) > 0)
                 .map(Pause::length)

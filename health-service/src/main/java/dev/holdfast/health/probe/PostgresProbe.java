@@ -42,8 +42,8 @@ final class PostgresProbe implements ProtocolProbe {
             case 'G', 'N' -> ProbeOutput.success("PostgreSQL responded");
             case 'E' ->
                 ProbeOutput.unexpected("PostgreSQL returned an error: "
-                        + ProbeOutput.quoted(Arrays.copyOfRange(response, 1, response.length)));
-            default -> ProbeOutput.unexpected("not a PostgreSQL response: " + ProbeOutput.quoted(response));
+                        + ProbeOutput.quoteExcerpt(Arrays.copyOfRange(response, 1, response.length)));
+            default -> ProbeOutput.unexpected("not a PostgreSQL response: " + ProbeOutput.quoteExcerpt(response));
         };
     }
 }

@@ -25,12 +25,12 @@ record ProbeOutput(ProbeOutcome outcome, String detail) {
     }
 
     /** Returns a quoted, printable prefix of the received data. */
-    static String quoted(String received) {
+    static String quoteExcerpt(String received) {
         String prefix = received.substring(0, Math.min(received.length(), MAX_QUOTED_LENGTH));
         return '"' + prefix.replaceAll("[^ -~]+", " ").strip() + '"';
     }
 
-    static String quoted(byte[] received) {
-        return quoted(new String(received, 0, Math.min(received.length, MAX_QUOTED_LENGTH), UTF_8));
+    static String quoteExcerpt(byte[] received) {
+        return quoteExcerpt(new String(received, 0, Math.min(received.length, MAX_QUOTED_LENGTH), UTF_8));
     }
 }

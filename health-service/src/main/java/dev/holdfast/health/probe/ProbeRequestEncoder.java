@@ -19,7 +19,7 @@ final class ProbeRequestEncoder {
         HealthCheck check = target.check();
         HttpCheck http = check.http().orElse(HttpCheck.DEFAULT);
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        headers.put("Host", check.serverName().orElseGet(() -> host(target)));
+        headers.put("Host", check.serverName().orElseGet(() -> hostHeader(target)));
         headers.put("User-Agent", "holdfast-health-check");
         headers.put("Accept", "*/*");
         headers.putAll(http.headers());
@@ -27,7 +27,7 @@ final class ProbeRequestEncoder {
         StringBuilder request = new StringBuilder()
                 .append(http.method())
                 .append(' ')
-                .append(path(check))
+                .append(requestPath(check))
                 .append(" HTTP/1.1\r\n");
         headers.forEach(
                 (name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
@@ -35,14 +35,14 @@ final class ProbeRequestEncoder {
     }
 
     /** Omits the port if it is the scheme's default. */
-    private static String host(CheckTarget target) {
+    private static String hostHeader(CheckTarget target) {
         Endpoint address = target.checkAddress();
         int defaultPort = target.check().type() == CheckType.HTTPS ? 443 : 80;
         return address.port() == defaultPort ? address.urlHost() : address.toString();
     }
 
     /** Strips the fragment, which is not sent to servers. */
-    private static String path(HealthCheck check) {
+    private static String requestPath(HealthCheck check) {
         int fragment = check.path().indexOf('#');
         return fragment < 0 ? check.path() : check.path().substring(0, fragment);
     }

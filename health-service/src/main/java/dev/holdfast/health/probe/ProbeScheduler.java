@@ -151,11 +151,11 @@ public final class ProbeScheduler implements Disposable {
     }
 
     /** Checks these nodes immediately, except those with an in-flight check or a recent extra check. */
-    public void hint(Collection<NodeId> nodes) {
+    public void requestEarlyChecks(Collection<NodeId> nodes) {
         loop.schedule(() -> nodes.forEach(node -> checkSoon(node, MIN_HINT_INTERVAL)));
     }
 
-    /** Like {@link #hint}, but with a shorter minimum interval, because an opinion is waiting for the results. */
+    /** Like {@link #requestEarlyChecks}, but with a shorter minimum interval, because an opinion is waiting for the results. */
     public void checkUrgently(Collection<NodeId> nodes) {
         loop.schedule(() -> nodes.forEach(node -> checkSoon(node, MIN_URGENT_INTERVAL)));
     }
@@ -381,7 +381,7 @@ public final class ProbeScheduler implements Disposable {
             return elapsed.compareTo(target.check().interval().plus(timeout)) > 0;
         }
         Duration tolerated = timeout.dividedBy(2);
-        return pauseDetector.pausedSince(startedAt).compareTo(tolerated) > 0
+        return pauseDetector.pausedTimeSince(startedAt).compareTo(tolerated) > 0
                 || elapsed.minus(timeout).compareTo(tolerated) > 0;
     }
 

@@ -30,9 +30,9 @@ final class RedisProbe implements ProtocolProbe {
         HealthCheck check = target.check();
         Optional<RedisCheck.Role> role = check.redis().flatMap(RedisCheck::role);
         String request =
-                check.authorization().map(password -> command("AUTH", password)).orElse("")
-                        + command("PING")
-                        + role.map(any -> command("ROLE")).orElse("");
+                check.authorization().map(password -> encodeCommand("AUTH", password)).orElse("")
+                        + encodeCommand("PING")
+                        + role.map(any -> encodeCommand("ROLE")).orElse("");
         return connector.exchange(
                 target,
                 state,
@@ -55,7 +55,7 @@ final class RedisProbe implements ProtocolProbe {
             }
             if (!rest.startsWith("+OK")) {
                 return Optional.of(ProbeOutput.unexpected(
-                        "Redis rejected the password: " + ProbeOutput.quoted(rest.substring(0, end))));
+                        "Redis rejected the password: " + ProbeOutput.quoteExcerpt(rest.substring(0, end))));
             }
             rest = rest.substring(end + 2);
         }
@@ -64,7 +64,7 @@ final class RedisProbe implements ProtocolProbe {
             return Optional.empty();
         }
         if (!rest.startsWith("+PONG")) {
-            return Optional.of(ProbeOutput.unexpected("PING returned " + ProbeOutput.quoted(rest.substring(0, end))));
+            return Optional.of(ProbeOutput.unexpected("PING returned " + ProbeOutput.quoteExcerpt(rest.substring(0, end))));
         }
         return role.isEmpty()
                 ? Optional.of(ProbeOutput.success("Redis returned PONG"))
@@ -74,7 +74,7 @@ final class RedisProbe implements ProtocolProbe {
     private static Optional<ProbeOutput> evaluateRole(String received, RedisCheck.Role expected) {
         if (received.startsWith("-") && received.endsWith("\r\n")) {
             return Optional.of(
-                    ProbeOutput.unexpected("Redis returned PONG, but ROLE failed: " + ProbeOutput.quoted(received)));
+                    ProbeOutput.unexpected("Redis returned PONG, but ROLE failed: " + ProbeOutput.quoteExcerpt(received)));
         }
         Matcher matcher = ROLE.matcher(received);
         if (!matcher.matches()) {
@@ -91,7 +91,7 @@ final class RedisProbe implements ProtocolProbe {
     }
 
     /** Encodes a command in RESP: an array of strings, each with its length in bytes. */
-    private static String command(String... words) {
+    private static String encodeCommand(String... words) {
         StringBuilder encoded = new StringBuilder("*" + words.length + "\r\n");
         for (String word : words) {
             encoded.append('$')

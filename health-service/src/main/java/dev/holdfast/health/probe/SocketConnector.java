@@ -46,19 +46,19 @@ final class SocketConnector {
     SocketConnector(LoopResources loops, TcpClient client) {
         plain = client.runOn(loops, NATIVE);
 
-        secure = new TlsClients<>(plain.runOn(shared(loops), NATIVE)::secure, TcpSslContextSpec::forClient);
+        secure = new TlsClients<>(plain.runOn(sharedLoops(loops), NATIVE)::secure, TcpSslContextSpec::forClient);
     }
 
     /**
      * Returns the same event loops in round-robin order, to spread expensive handshakes. Otherwise, a connection stays
      * on the thread that opens it.
      */
-    static LoopResources shared(LoopResources loops) {
+    static LoopResources sharedLoops(LoopResources loops) {
         return useNative -> loops.onServer(useNative);
     }
 
     Mono<? extends Connection> connect(CheckTarget target, ConnectionState state) {
-        return client(target)
+        return clientFor(target)
                 .host(target.checkAddress().host())
                 .port(target.checkAddress().port())
                 .doOnChannelInit((observer, channel, node) -> channel.pipeline().addFirst(state))
@@ -69,8 +69,8 @@ final class SocketConnector {
      * Opens a raw channel for custom handlers, which is much faster than {@link #connect}. The channel is emitted on
      * its own thread before anything is read, and can be written to immediately. The caller must close it.
      */
-    Mono<Channel> open(CheckTarget target, ConnectionState state) {
-        TcpClientConfig client = client(target).configuration();
+    Mono<Channel> openChannel(CheckTarget target, ConnectionState state) {
+        TcpClientConfig client = clientFor(target).configuration();
         InetSocketAddress node = AddressUtils.createUnresolved(
                 target.checkAddress().host(), target.checkAddress().port());
         ChannelInitializer<Channel> initializer = new ChannelInitializer<>() {
@@ -109,10 +109,10 @@ final class SocketConnector {
                 });
     }
 
-    private TcpClient client(CheckTarget target) {
+    private TcpClient clientFor(CheckTarget target) {
         HealthCheck check = target.check();
         return (check.usesTls() ? secure.forTarget(target) : plain)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, NettyProber.millis(check.timeout()));
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, NettyProber.toPositiveMillis(check.timeout()));
     }
 
     /**
@@ -141,7 +141,7 @@ final class SocketConnector {
                                         .toList();
                             })
                             .next())
-                    .switchIfEmpty(Mono.fromSupplier(() -> closedEarly(received)))
+                    .switchIfEmpty(Mono.fromSupplier(() -> closedEarlyOutput(received)))
                     .doFinally(any -> connection.dispose());
         });
     }
@@ -151,19 +151,19 @@ final class SocketConnector {
         byte[] soFar = received.toByteArray();
         Optional<ProbeOutput> output = evaluator.apply(soFar);
         if (output.isEmpty()) {
-            state.setPartialResponse(ProbeOutput.quoted(soFar));
+            state.setPartialResponse(ProbeOutput.quoteExcerpt(soFar));
         }
         return output.isEmpty() && soFar.length > MAX_RESPONSE_BYTES
                 ? Optional.of(ProbeOutput.unexpected(
-                        "expected response not found within the size limit: " + ProbeOutput.quoted(soFar)))
+                        "expected response not found within the size limit: " + ProbeOutput.quoteExcerpt(soFar)))
                 : output;
     }
 
-    private static ProbeOutput closedEarly(ByteArrayOutputStream received) {
+    private static ProbeOutput closedEarlyOutput(ByteArrayOutputStream received) {
         return ProbeOutput.unexpected(
                 received.size() == 0
                         ? "connection accepted and then closed without a response"
                         : "received %s, and then the connection was closed"
-                                .formatted(ProbeOutput.quoted(received.toByteArray())));
+                                .formatted(ProbeOutput.quoteExcerpt(received.toByteArray())));
     }
 }

@@ -95,7 +95,7 @@ final class SqlProbe implements ProtocolProbe {
                     sink.success(execute(target, check));
                 } catch (SQLException e) {
                     sink.success(ProbeOutput.unexpected(
-                            "SQL check failed: " + ProbeOutput.quoted(String.valueOf(e.getMessage()))));
+                            "SQL check failed: " + ProbeOutput.quoteExcerpt(String.valueOf(e.getMessage()))));
                 } catch (RuntimeException e) {
                     sink.error(e);
                 }
@@ -141,7 +141,7 @@ final class SqlProbe implements ProtocolProbe {
 
     private void cacheSession(CheckTarget target, Connection connection) {
         Disposable expiry = timers.schedule(
-                () -> expire(target.node(), connection), SESSION_IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                () -> expireSession(target.node(), connection), SESSION_IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         Session other = sessions.put(target.node(), new Session(target, connection, expiry));
         if (other != null) {
             other.expiry().dispose();
@@ -149,7 +149,7 @@ final class SqlProbe implements ProtocolProbe {
         }
     }
 
-    private void expire(NodeId node, Connection connection) {
+    private void expireSession(NodeId node, Connection connection) {
         Session session = sessions.get(node);
         if (session != null && session.connection().equals(connection) && sessions.remove(node, session)) {
             Thread.startVirtualThread(() -> close(connection));
@@ -157,7 +157,7 @@ final class SqlProbe implements ProtocolProbe {
     }
 
     private static ProbeOutput evaluate(Statement statement, PostgresCheck check) throws SQLException {
-        ProbeOutput state = state(statement).evaluate(check);
+        ProbeOutput state = queryServerState(statement).evaluate(check);
         if (!state.outcome().isSuccess() || check.query().isEmpty()) {
             return state;
         }
@@ -165,15 +165,15 @@ final class SqlProbe implements ProtocolProbe {
         try (ResultSet row = statement.executeQuery(check.query().get())) {
             Optional<String> returned = row.next() ? Optional.ofNullable(row.getString(1)) : Optional.empty();
             String detail = "%s; its query returned %s"
-                    .formatted(state.detail(), returned.map(ProbeOutput::quoted).orElse("nothing"));
+                    .formatted(state.detail(), returned.map(ProbeOutput::quoteExcerpt).orElse("nothing"));
             return check.expected()
                     .filter(expected -> !returned.equals(Optional.of(expected)))
-                    .map(expected -> ProbeOutput.unexpected(detail + ", not " + ProbeOutput.quoted(expected)))
+                    .map(expected -> ProbeOutput.unexpected(detail + ", not " + ProbeOutput.quoteExcerpt(expected)))
                     .orElseGet(() -> ProbeOutput.success(detail));
         }
     }
 
-    private static PostgresServerState state(Statement statement) throws SQLException {
+    private static PostgresServerState queryServerState(Statement statement) throws SQLException {
         try (ResultSet row = statement.executeQuery(STATE_QUERY)) {
             row.next();
             long lagBytes = row.getLong(3);

@@ -31,7 +31,7 @@ final class TcpProbe implements ProtocolProbe {
                 state,
                 request,
                 received -> new String(received, UTF_8).contains(expected.get())
-                        ? Optional.of(ProbeOutput.success("received " + ProbeOutput.quoted(received)))
+                        ? Optional.of(ProbeOutput.success("received " + ProbeOutput.quoteExcerpt(received)))
                         : Optional.empty());
     }
 }

@@ -55,11 +55,11 @@ final class TlsClients<C> {
             Supplier<GenericSslContextSpec<SslContextBuilder>> spec) {
         this.clientFactory = clientFactory;
         this.spec = spec;
-        this.trusted = context(spec.get());
+        this.trusted = buildContext(spec.get());
         this.insecure =
-                context(spec.get().configure(context -> context.trustManager(InsecureTrustManagerFactory.INSTANCE)));
-        this.verifying = client(trusted, true, Optional.empty());
-        this.unverifying = client(insecure, false, Optional.empty());
+                buildContext(spec.get().configure(context -> context.trustManager(InsecureTrustManagerFactory.INSTANCE)));
+        this.verifying = newClient(trusted, true, Optional.empty());
+        this.unverifying = newClient(insecure, false, Optional.empty());
     }
 
     /** Returns the client for the check. Settings that the check omits default to those that gateways use. */
@@ -72,8 +72,8 @@ final class TlsClients<C> {
         }
         SslContext context = verify ? contextFor(existing) : insecure;
         return check.serverName()
-                .map(name -> client(new ServerNameContext(context, name), verify, check.serverName()))
-                .orElseGet(() -> client(context, verify, existing.serverName()));
+                .map(name -> newClient(new ServerNameContext(context, name), verify, check.serverName()))
+                .orElseGet(() -> newClient(context, verify, existing.serverName()));
     }
 
     /**
@@ -81,7 +81,7 @@ final class TlsClients<C> {
      *
      * @param name the SNI name; the certificate may match it or the peer name that {@code context} uses
      */
-    private C client(SslContext context, boolean verify, Optional<String> name) {
+    private C newClient(SslContext context, boolean verify, Optional<String> name) {
         return clientFactory.apply(tls -> tls.sslContext(context).handlerConfigurator(handler -> {
             SSLParameters parameters = handler.engine().getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm(verify ? "HTTPS" : "");
@@ -104,12 +104,12 @@ final class TlsClients<C> {
         }
         return contextCache.computeIfAbsent(
                 tls,
-                settings -> context(spec.get()
+                settings -> buildContext(spec.get()
                         .configure(context -> settings.ca()
                                 .ifPresent(ca -> context.trustManager(new ByteArrayInputStream(ca.getBytes(UTF_8)))))));
     }
 
-    private static SslContext context(GenericSslContextSpec<SslContextBuilder> spec) {
+    private static SslContext buildContext(GenericSslContextSpec<SslContextBuilder> spec) {
         try {
             return spec.sslContext();
         } catch (SSLException e) {

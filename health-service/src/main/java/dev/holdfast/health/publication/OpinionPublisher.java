@@ -112,12 +112,12 @@ public final class OpinionPublisher implements Disposable {
     }
 
     /** Queues the node's opinion for publication. Like the other public methods, it is thread-safe and never blocks. */
-    public void opinionChanged(NodeId node) {
+    public void onOpinionChanged(NodeId node) {
         changed.add(node);
         schedule(Duration.ZERO);
     }
 
-    public void isolationChanged() {
+    public void onIsolationChanged() {
         schedule(Duration.ZERO);
     }
 
@@ -153,7 +153,7 @@ public final class OpinionPublisher implements Disposable {
     }
 
     /** Returns the number of nodes that are waiting to be published. */
-    public int backlog() {
+    public int backlogSize() {
         return changed.size();
     }
 

@@ -32,7 +32,7 @@ final class VerdictRecorder {
                 new VerdictSnapshot(node.id(), change.now(), observers, opinions, change.health(node.id())));
         decision.change().ifPresent(health -> {
             String message = "Node %s is %s: %s".formatted(node.id(), health.displayStatus(), decision.reason());
-            change.record(JournalEntry.of(eventFor(health), ACTOR, message)
+            change.record(JournalEntry.of(eventTypeFor(health), ACTOR, message)
                     .about(node.cluster(), node.id())
                     .with(evidence(decision, health, observers, opinions)));
             change.put(health);
@@ -40,7 +40,7 @@ final class VerdictRecorder {
         return decision.change();
     }
 
-    private static EventType eventFor(NodeHealth health) {
+    private static EventType eventTypeFor(NodeHealth health) {
         return switch (health.status()) {
             case HEALTHY -> health.degraded() ? EventType.NODE_BECAME_DEGRADED : EventType.NODE_BECAME_HEALTHY;
             case UNHEALTHY -> EventType.NODE_BECAME_UNHEALTHY;
@@ -55,7 +55,7 @@ final class VerdictRecorder {
         Map<String, Object> evidence = new LinkedHashMap<>();
         evidence.put("quorum", decision.tally().quorum());
         evidence.put("expectedObservers", decision.tally().expected());
-        evidence.put("votingObservers", decision.tally().voting());
+        evidence.put("votingObservers", decision.tally().voterCount());
         evidence.put("incarnation", health.incarnation());
         health.decided().ifPresent(decided -> evidence.put("decided", decided.name()));
         evidence.put(

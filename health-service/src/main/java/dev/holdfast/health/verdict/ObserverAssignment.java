@@ -52,7 +52,7 @@ public final class ObserverAssignment {
      */
     public static Predicate<NodeId> assignedTo(ObserverId self, List<Observer> observers) {
         List<Observer> active = observers.stream()
-                .filter(observer -> observer.votes() || observer.id().equals(self))
+                .filter(observer -> observer.canVote() || observer.id().equals(self))
                 .toList();
         return active.size() <= SIZE ? node -> true : node -> of(node, active).contains(self);
     }

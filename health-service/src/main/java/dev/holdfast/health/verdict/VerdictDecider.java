@@ -28,7 +28,7 @@ public final class VerdictDecider {
         }
         if (!tally.hasQuorum()) {
             String reason = "%d of %d observers can vote, but quorum is %d; the last decision is retained"
-                    .formatted(tally.voting(), tally.expected(), tally.quorum());
+                    .formatted(tally.voterCount(), tally.expected(), tally.quorum());
             return transitionTo(HealthStatus.UNKNOWN, snapshot, tally, reason);
         }
         return new VerdictDecision(tally, "no majority: " + tally.describe(), Optional.empty());

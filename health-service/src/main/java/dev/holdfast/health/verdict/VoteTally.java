@@ -31,7 +31,7 @@ public record VoteTally(int expected, Set<ObserverId> voters, int up, int down, 
         List<Observer> live = observers.stream().filter(Observer::live).toList();
         int declared = live.stream().mapToInt(Observer::declaredObservers).max().orElse(1);
         int all = Math.max(declared, live.size());
-        List<Observer> voting = live.stream().filter(Observer::votes).toList();
+        List<Observer> voting = live.stream().filter(Observer::canVote).toList();
         boolean majority = voting.size() > all / 2;
         Set<ObserverId> voters = majority
                 ? ObserverAssignment.of(node, voting)
@@ -44,7 +44,7 @@ public record VoteTally(int expected, Set<ObserverId> voters, int up, int down, 
                 count(opinions, voters, NodeOpinion::degraded));
     }
 
-    public int voting() {
+    public int voterCount() {
         return voters.size();
     }
 
@@ -54,7 +54,7 @@ public record VoteTally(int expected, Set<ObserverId> voters, int up, int down, 
     }
 
     public boolean hasQuorum() {
-        return voting() >= quorum();
+        return voterCount() >= quorum();
     }
 
     /** Describes the counts, such as {@code "2 of 3 observers report UP, 1 DOWN; quorum is 2"}. */

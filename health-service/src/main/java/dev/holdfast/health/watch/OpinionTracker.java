@@ -325,7 +325,7 @@ public final class OpinionTracker implements CheckListener {
             return;
         }
         boolean held = entry.currentOpinion.filter(LocalOpinion::isDegraded).isPresent();
-        entry.contraryChecks = DegradationRule.countContrary(entry.contraryChecks, held, outcome);
+        entry.contraryChecks = DegradationRule.countContraryOutcomes(entry.contraryChecks, held, outcome);
         if (DegradationRule.shouldToggle(entry.contraryChecks, held, entry.check)) {
             entry.contraryChecks = 0;
             changeOpinion(node, entry, Opinion.UP, now);
@@ -391,7 +391,7 @@ public final class OpinionTracker implements CheckListener {
 
     private ReachabilitySummary reachability(Duration now) {
         if (reachability
-                .filter(summary -> checksSinceSummary * NODES_PER_CHECK < summary.total())
+                .filter(summary -> checksSinceSummary * NODES_PER_CHECK < summary.nodeCount())
                 .isEmpty()) {
             reachability = Optional.of(new ReachabilitySummary(now, nodeReachability(now, true)));
             checksSinceSummary = 0;

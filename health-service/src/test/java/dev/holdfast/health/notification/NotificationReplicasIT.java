@@ -183,7 +183,7 @@ class NotificationReplicasIT {
                 new WebhookSender(HttpClient.newHttpClient(), HoldfastJson.jsonMapper(), Duration.ofSeconds(1));
         WebhookDelivery delivery = new WebhookDelivery(
                 webhook, store, sender, Duration.ofHours(1), System::nanoTime, new SimpleMeterRegistry());
-        Controller<Webhook> replica = NotificationReconciler.controller(
+        Controller<Webhook> replica = NotificationReconciler.newController(
                 new ReconcilerRuntime(store, leases, holder, System::nanoTime, new SimpleMeterRegistry()),
                 List.of(delivery),
                 LEASE_DURATION);

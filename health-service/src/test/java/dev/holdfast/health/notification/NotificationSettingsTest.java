@@ -56,7 +56,7 @@ class NotificationSettingsTest {
                                     "REGION_FAILOVER_SKIPPED",
                                     "OBSERVER_LOST",
                                     "OBSERVER_BECAME_ISOLATED");
-                    assertThat(webhook.host()).isEqualTo("https://alerts.example.com");
+                    assertThat(webhook.origin()).isEqualTo("https://alerts.example.com");
                     assertThat(webhook.toString()).doesNotContain("key=1", "password");
                 });
     }

@@ -249,7 +249,7 @@ class WebhookDeliveryTest {
     void unresponsiveReceiverDoesNotBlockOthers() throws Exception {
         try (ServerSocket unresponsive = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             WebhookDelivery stuck = delivery(webhook(unresponsive.getLocalPort()), Duration.ofMinutes(10));
-            Controller<Webhook> controller = NotificationReconciler.controller(
+            Controller<Webhook> controller = NotificationReconciler.newController(
                     new ReconcilerRuntime(store, store, "health-1", System::nanoTime, meters),
                     List.of(stuck, delivery(webhook)),
                     LEASE_DURATION);

@@ -210,7 +210,7 @@ class ObserverSimulationTest {
         assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).hasSize(partition == Partition.NODES ? 1 : 0);
         assertThat(world.events(EventType.OBSERVER_REJOINED)).hasSize(partition == Partition.NODES ? 1 : 0);
         assertThat(world.events(EventType.OBSERVER_LOST)).hasSize(partition == Partition.STORE ? 1 : 0);
-        assertThat(world.allObservers()).allMatch(Observer::votes);
+        assertThat(world.allObservers()).allMatch(Observer::canVote);
     }
 
     @ParameterizedTest
@@ -313,7 +313,7 @@ class ObserverSimulationTest {
                                 Integer.parseInt(health.node().value().substring(5)) <= survivors
                                         ? HealthStatus.HEALTHY
                                         : HealthStatus.UNHEALTHY));
-        assertThat(world.allObservers()).allMatch(Observer::votes);
+        assertThat(world.allObservers()).allMatch(Observer::canVote);
         assertThat(world.events(EventType.OBSERVER_BECAME_ISOLATED)).hasSize(3);
 
         world.behaviors.clear();
@@ -353,7 +353,7 @@ class ObserverSimulationTest {
         world.advance(Duration.ofMinutes(1));
         assertThat(world.verdicts()).hasSize(before);
         assertThat(one.runtime.tracker().count(Opinion.UP)).isEqualTo(6);
-        assertThat(world.allObservers()).allMatch(Observer::votes);
+        assertThat(world.allObservers()).allMatch(Observer::canVote);
     }
 
     @Test
@@ -458,7 +458,7 @@ class ObserverSimulationTest {
         two.forEach(Replica::restart);
         world.advance(Duration.ofSeconds(20));
         assertThat(world.events(EventType.NODE_BECAME_UNHEALTHY)).hasSize(1);
-        assertThat(world.allObservers()).allMatch(Observer::votes);
+        assertThat(world.allObservers()).allMatch(Observer::canVote);
     }
 
     @Test
@@ -475,7 +475,7 @@ class ObserverSimulationTest {
         one.partitions.clear();
         world.advance(Duration.ofSeconds(10));
         assertThat(world.events(EventType.OBSERVER_REJOINED)).hasSize(1);
-        assertThat(world.allObservers()).allMatch(Observer::votes);
+        assertThat(world.allObservers()).allMatch(Observer::canVote);
     }
 
     @Test

@@ -325,7 +325,7 @@ class ProbeSchedulerTest {
         time.advanceTimeBy(INTERVAL);
         int before = starts().size();
         for (int i = 0; i < 500; i++) {
-            scheduler.hint(Set.of(NODE, new NodeId("unknown-node")));
+            scheduler.requestEarlyChecks(Set.of(NODE, new NodeId("unknown-node")));
             time.advanceTimeBy(Duration.ofMillis(10));
         }
         assertThat(starts().size() - before).isBetween(5, 13);
@@ -336,7 +336,7 @@ class ProbeSchedulerTest {
         setTargets(NODE);
         time.advanceTimeBy(INTERVAL.multipliedBy(10));
         assertThat(newConnectionChecks).isZero();
-        scheduler.hint(Set.of(NODE));
+        scheduler.requestEarlyChecks(Set.of(NODE));
         time.advanceTimeBy(Duration.ofMillis(10));
         assertThat(newConnectionChecks).isEqualTo(1);
         scheduler.checkNow(NODE).subscribe();

@@ -110,7 +110,7 @@ class LostCommitResponseTest implements OpinionListener {
 
     @Override
     public void opinionChanged(NodeId node) {
-        publisher.opinionChanged(node);
+        publisher.onOpinionChanged(node);
     }
 
     @Override

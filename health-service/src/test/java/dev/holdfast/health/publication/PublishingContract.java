@@ -112,12 +112,12 @@ abstract class PublishingContract {
 
         @Override
         public void opinionChanged(NodeId node) {
-            publisher().opinionChanged(node);
+            publisher().onOpinionChanged(node);
         }
 
         @Override
         public void isolationChanged() {
-            publisher().isolationChanged();
+            publisher().onIsolationChanged();
         }
 
         @Override

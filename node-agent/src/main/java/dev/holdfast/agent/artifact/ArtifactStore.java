@@ -46,7 +46,7 @@ public final class ArtifactStore {
         this.downloader = downloader;
         Files.createDirectories(directory);
         for (Path file : files()) {
-            if (name(file).endsWith(TEMP_SUFFIX)) {
+            if (fileName(file).endsWith(TEMP_SUFFIX)) {
                 Files.delete(file);
             }
         }
@@ -85,7 +85,7 @@ public final class ArtifactStore {
                         + " has SHA-256 " + digest + ", expected " + artifact.sha256());
             }
             Files.setPosixFilePermissions(tempFile, PosixFilePermissions.fromString(WORLD_EXECUTABLE));
-            DurableFile.publish(tempFile, file);
+            DurableFile.moveIntoPlace(tempFile, file);
             return file;
         } finally {
             Files.deleteIfExists(tempFile);
@@ -99,7 +99,7 @@ public final class ArtifactStore {
      */
     public void deleteUnless(Predicate<String> isNeeded) throws IOException {
         for (Path file : files()) {
-            if (!name(file).endsWith(TEMP_SUFFIX) && !isNeeded.test(name(file))) {
+            if (!fileName(file).endsWith(TEMP_SUFFIX) && !isNeeded.test(fileName(file))) {
                 Files.delete(file);
             }
         }
@@ -112,7 +112,7 @@ public final class ArtifactStore {
         }
     }
 
-    private static String name(Path file) {
+    private static String fileName(Path file) {
         return String.valueOf(file.getFileName());
     }
 

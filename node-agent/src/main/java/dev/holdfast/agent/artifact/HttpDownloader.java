@@ -57,15 +57,15 @@ public record HttpDownloader(long maximumSize, Duration timeout) {
     private BodySubscriber<Path> bodySubscriber(HttpResponse.ResponseInfo response, Path file) {
         long size = response.headers().firstValueAsLong("Content-Length").orElse(0);
         if (response.statusCode() != OK) {
-            throw rejection("the server returned status " + response.statusCode());
+            throw rejectedException("the server returned status " + response.statusCode());
         }
         if (size > maximumSize) {
-            throw rejection("the size of " + size + " bytes exceeds the limit of " + maximumSize
+            throw rejectedException("the size of " + size + " bytes exceeds the limit of " + maximumSize
                     + " (holdfast.agent.maximum-artifact-size)");
         }
         long usable = usableSpace(file);
         if (size > usable) {
-            throw rejection(
+            throw rejectedException(
                     "the artifact needs " + size + " bytes, but only " + usable + " are free in " + file.getParent());
         }
         return BodySubscribers.limiting(BodySubscribers.ofFile(file), maximumSize);
@@ -79,7 +79,7 @@ public record HttpDownloader(long maximumSize, Duration timeout) {
         }
     }
 
-    private static UncheckedIOException rejection(String reason) {
+    private static UncheckedIOException rejectedException(String reason) {
         return new UncheckedIOException(reason, new IOException(reason));
     }
 

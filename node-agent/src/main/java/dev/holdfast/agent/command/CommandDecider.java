@@ -139,7 +139,7 @@ final class CommandDecider {
                         ? Optional.of("The node is not a standby with an upstream.")
                         : declineIfFenced(record.fenced());
             case CommandAction.Promote _ ->
-                record.hasEpoch(epoch, RoleAssignment::promotableIn)
+                record.hasEpoch(epoch, RoleAssignment::promotableEpoch)
                                 || record.hasEpoch(epoch, RoleAssignment::primarySince)
                         ? declineIfFenced(fenced)
                         : Optional.of(
@@ -256,7 +256,7 @@ final class CommandDecider {
                 runningRole.filter(PostgresRole.PRIMARY::equals).isPresent() && !record.servesAsPrimary()
                         ? record.withAssignment(RoleAssignment.primary(
                                 role.flatMap(RoleAssignment::synchronous),
-                                role.flatMap(RoleAssignment::promotableIn).orElse(epoch)))
+                                role.flatMap(RoleAssignment::promotableEpoch).orElse(epoch)))
                         : record;
             case CommandAction.Fence _,
                     CommandAction.Restart _,

@@ -29,10 +29,10 @@ public final class CommandFailures implements CommandHandler {
 
     /** Returns the last error if at least two commands in a row have failed recently. */
     public Optional<String> repeated() {
-        return recent().filter(Failure::repeated).map(Failure::message);
+        return recentFailure().filter(Failure::repeated).map(Failure::message);
     }
 
-    private Optional<Failure> recent() {
+    private Optional<Failure> recentFailure() {
         return last.filter(failure -> nanoClock.getAsLong() - failure.at() < RETENTION.toNanos());
     }
 
@@ -55,7 +55,7 @@ public final class CommandFailures implements CommandHandler {
             String message = command.action().getClass().getSimpleName() + " failed: " + e.getMessage();
             last = Optional.of(new Failure(
                     message.substring(0, Math.min(message.length(), MAX_LENGTH)),
-                    recent().isPresent(),
+                    recentFailure().isPresent(),
                     nanoClock.getAsLong()));
             throw e;
         }

@@ -72,9 +72,9 @@ public final class PostgresCommandHandler implements CommandHandler {
         }
         return switch (command.action()) {
             case CommandAction.Create _ -> primaryResult(engine.create());
-            case CommandAction.Detach(var quorum) -> standbyResult(engine.detach(quorum));
+            case CommandAction.Detach(var quorum) -> standbyResult(engine.detachStandby(quorum));
             case CommandAction.Prepare(var quorum) ->
-                standbyResult(engine.prepare(
+                standbyResult(engine.preparePromotion(
                         quorum,
                         record.assignment()
                                 .flatMap(RoleAssignment::upstream)
@@ -92,11 +92,11 @@ public final class PostgresCommandHandler implements CommandHandler {
                 requireLease(record);
                 yield primaryResult(engine.applyQuorum(quorum));
             }
-            case CommandAction.Verify _ -> primaryResult(engine.verify(command.fencingToken()));
+            case CommandAction.Verify _ -> primaryResult(engine.verifyWrite(command.fencingToken()));
             case CommandAction.Resume(var minimumPosition) -> resume(record, minimumPosition);
             case CommandAction.DropSlots(var names) -> primaryResult(engine.dropSlots(names));
             case CommandAction.Configure(var parameters) -> {
-                ActionResult result = engine.configure(
+                ActionResult result = engine.applyParameters(
                         parameters,
                         record.assignment().flatMap(RoleAssignment::upstream).map(RoleAssignment.Upstream::address));
                 yield new Result(result.detail(), result.retainedDirectory(), Optional.empty());
@@ -109,7 +109,7 @@ public final class PostgresCommandHandler implements CommandHandler {
             case CommandAction.Release _ -> releaseLease();
             case CommandAction.Fence(var mode) -> {
                 ActionResult result = switch (mode) {
-                    case FAST -> engine.stepDown(record.leasedIn().map(_ -> lease.remaining()));
+                    case FAST -> engine.stepDown(record.leasedIn().map(_ -> lease.remainingTime()));
                     case IMMEDIATE -> engine.fence(false);
                 };
                 yield new Result(result.detail(), result.retainedDirectory(), Optional.empty());

@@ -53,7 +53,7 @@ public record RoleAssignment(
     }
 
     /** Returns the epoch in which the standby was detached or prepared for promotion. */
-    Optional<Long> promotableIn() {
+    Optional<Long> promotableEpoch() {
         return detachedIn.or(() -> preparedIn);
     }
 

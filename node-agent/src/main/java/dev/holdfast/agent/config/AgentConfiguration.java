@@ -277,7 +277,7 @@ class AgentConfiguration {
             return _ -> {};
         }
         var control = new HttpClients(builder.getObject(), CONTROL_API_TIMEOUT, settings.token())
-                .service(ShutdownSwitchover.ControlApi.class, settings.url().get(), CONTROL_API_TIMEOUT);
+                .newClient(ShutdownSwitchover.ControlApi.class, settings.url().get(), CONTROL_API_TIMEOUT);
         BooleanSupplier isPrimaryWithStandbys = () -> supervisor
                 .status()
                 .observation()

@@ -50,7 +50,7 @@ class ControlConfiguration {
             Gauge.builder(
                             "holdfast.agent.lease",
                             lease,
-                            each -> each.remaining().toMillis() / MILLIS_PER_SECOND)
+                            each -> each.remainingTime().toMillis() / MILLIS_PER_SECOND)
                     .description("Remaining time of the primary lease; 0 without a lease. Less than half of"
                             + " timing.lease means that renewals are failing")
                     .baseUnit("seconds")

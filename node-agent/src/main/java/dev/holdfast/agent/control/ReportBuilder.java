@@ -84,16 +84,16 @@ final class ReportBuilder {
         AgentRecord record = executor.record();
         NodeStatus status = supervisor.status();
         // Read before the end of WAL, so that a server reported as fenced had already stopped when its WAL was read.
-        PostgresState state = state(record, status);
-        Optional<ServerObservation> observed = observe();
+        PostgresState state = postgresState(record, status);
+        Optional<ServerObservation> observed = observeServer();
         WalStatus walStatus = walStatus(record, state, observed);
         Optional<AgentReport.Sender> sender =
-                observed.flatMap(server -> engine.sender(server, flushLsnByStandby(server, status.replies())));
-        sender.flatMap(senders -> senders.effective().confirmedBy(senders.flushed()))
+                observed.flatMap(server -> engine.senderReport(server, flushLsnByStandby(server, status.replies())));
+        sender.flatMap(senders -> senders.effective().confirmedLsn(senders.flushed()))
                 .flatMap(lsn -> walStatus.position().map(own -> new WalPosition(own.timeline(), lsn)))
                 .ifPresent(this::recordConfirmed);
         return new AgentReport(
-                lease.instance(),
+                lease.instanceId(),
                 sequence.incrementAndGet(),
                 uptime,
                 record.cluster(),
@@ -106,12 +106,12 @@ final class ReportBuilder {
                 walStatus.promotable(),
                 walStatus.stoppedCleanly(),
                 walStatus.position(),
-                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.forkedAt(at.timeline()))),
-                observed.flatMap(server -> upstream(record, server)),
+                walStatus.position().flatMap(at -> bestEffort("fork", () -> engine.forkLsn(at.timeline()))),
+                observed.flatMap(server -> upstreamNode(record, server)),
                 sender,
                 bestEffort("clone", engine::clonedBy),
                 observed.flatMap(ServerObservation::replayed),
-                observed.map(server -> standbys(server, status.replies())).orElse(List.of()),
+                observed.map(server -> standbyViews(server, status.replies())).orElse(List.of()),
                 observed.map(ServerObservation::systemIdentifier)
                         .or(() -> bestEffort("system", engine::systemIdentifier)),
                 observed.map(ServerObservation::serverVersion),
@@ -120,14 +120,14 @@ final class ReportBuilder {
                         .map(retained -> retained.stream().map(Path::toString).toList())
                         .orElse(List.of()),
                 bestEffort("restart", engine::lastRestartId),
-                bestEffort("parameters", () -> Optional.of(engine.parameters(observed))),
+                bestEffort("parameters", () -> Optional.of(engine.parameterStatus(observed))),
                 observed.map(ServerObservation::slots).orElse(List.of()),
                 new DataLossExposure(
-                        record.leasedIn().map(_ -> lease.remaining()),
+                        record.leasedIn().map(_ -> lease.remainingTime()),
                         supervisor.lastKnownLsn(),
                         bestEffort("diverged WAL", () -> Optional.of(engine.divergedWal()))
                                 .orElse(List.of()),
-                        engine.drift(),
+                        engine.recentDrifts(),
                         conditions(observed.or(status::observation))));
     }
 
@@ -153,7 +153,7 @@ final class ReportBuilder {
      * Reports a fenced server as soon as it has stopped, without waiting for the supervisor's next check, because a
      * switchover waits for it.
      */
-    private PostgresState state(AgentRecord record, NodeStatus status) {
+    private PostgresState postgresState(AgentRecord record, NodeStatus status) {
         return record.fenced().isPresent() && !engine.hasProcesses() ? PostgresState.FENCED : status.state();
     }
 
@@ -191,7 +191,7 @@ final class ReportBuilder {
         return detached ? Promotable.DETACHED : Promotable.NO;
     }
 
-    private Optional<ServerObservation> observe() {
+    private Optional<ServerObservation> observeServer() {
         return engine.isRunning() ? bestEffort("server", () -> Optional.of(engine.observeQuickly())) : Optional.empty();
     }
 
@@ -207,7 +207,7 @@ final class ReportBuilder {
         return record.assignment().map(RoleAssignment::role);
     }
 
-    private static Optional<NodeId> upstream(AgentRecord record, ServerObservation server) {
+    private static Optional<NodeId> upstreamNode(AgentRecord record, ServerObservation server) {
         return record.assignment()
                 .flatMap(RoleAssignment::upstream)
                 .filter(upstream -> server.isStreamingFrom(upstream.address()))
@@ -234,7 +234,7 @@ final class ReportBuilder {
         return one.isBefore(other) ? one : other;
     }
 
-    private List<StandbyView> standbys(ServerObservation server, StandbyReplies replies) {
+    private List<StandbyView> standbyViews(ServerObservation server, StandbyReplies replies) {
         long now = nanoClock.getAsLong();
         return server.standbys().stream()
                 .map(standby -> new StandbyView(

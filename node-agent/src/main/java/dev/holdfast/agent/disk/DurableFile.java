@@ -39,12 +39,12 @@ public final class DurableFile {
     }
 
     /** Replaces the content of an existing file atomically, and preserves its owner and permissions. */
-    public static void edit(Path file, String content) throws IOException {
-        edit(file, content.getBytes(StandardCharsets.UTF_8));
+    public static void replaceContent(Path file, String content) throws IOException {
+        replaceContent(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Like {@link #edit(Path, String)}, for a file whose encoding is unknown. */
-    public static void edit(Path file, byte[] content) throws IOException {
+    /** Like {@link #replaceContent(Path, String)}, for a file whose encoding is unknown. */
+    public static void replaceContent(Path file, byte[] content) throws IOException {
         Path tempFile = writeTempFile(file, content);
         Files.setPosixFilePermissions(tempFile, Files.getPosixFilePermissions(file));
         copyOwner(file, tempFile);
@@ -78,7 +78,7 @@ public final class DurableFile {
     }
 
     /** Flushes a temporary file to disk, and then renames it within the same file system. */
-    public static void publish(Path tempFile, Path file) throws IOException {
+    public static void moveIntoPlace(Path tempFile, Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(tempFile, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -81,6 +81,6 @@ class InstanceController {
     @Operation(summary = "Get recent output of an instance", description = "Returns lines, oldest first.")
     List<String> output(
             @PathVariable NodeId id, @RequestParam(defaultValue = "100") @Min(1) @Max(MAX_LINES) int lines) {
-        return instanceManager.output(id, lines);
+        return instanceManager.tailOutput(id, lines);
     }
 }

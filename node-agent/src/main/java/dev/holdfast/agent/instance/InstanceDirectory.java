@@ -85,17 +85,17 @@ final class InstanceDirectory {
     }
 
     /** Returns the writable working directory of its processes. */
-    Path home() {
+    Path homeDirectory() {
         return directory.resolve("home");
     }
 
     /** Returns the file that receives the output of its processes. */
-    Path output() {
+    Path outputFile() {
         return directory.resolve("output.log");
     }
 
     List<String> lastLines(int maxLines) throws IOException {
-        return Files.exists(output()) ? new OutputFile(output()).lastLines(maxLines) : List.of();
+        return Files.exists(outputFile()) ? new OutputFile(outputFile()).lastLines(maxLines) : List.of();
     }
 
     /**

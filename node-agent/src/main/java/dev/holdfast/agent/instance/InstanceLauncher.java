@@ -75,16 +75,16 @@ public final class InstanceLauncher {
         String id = instanceDirectory.id().value();
         List<String> command = new ArrayList<>(SystemdScope.commandPrefix(id, spec.cpu(), spec.memory()));
         command.addAll(List.of("setsid", "sh", "-c", EXEC_AFTER_INPUT, id));
-        command.addAll(new UnprivilegedUser(instanceDirectory.home(), runAs).commandPrefix());
-        command.addAll(command(spec, instanceDirectory.id(), artifact));
+        command.addAll(new UnprivilegedUser(instanceDirectory.homeDirectory(), runAs).commandPrefix());
+        command.addAll(commandLine(spec, instanceDirectory.id(), artifact));
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(instanceDirectory.home().toFile())
+                .directory(instanceDirectory.homeDirectory().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        instanceDirectory.output().toFile()));
+                        instanceDirectory.outputFile().toFile()));
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(INHERITED_VARIABLES);
-        environment.put("HOME", instanceDirectory.home().toString());
+        environment.put("HOME", instanceDirectory.homeDirectory().toString());
         environment.putAll(spec.environment());
         environment.put("PORT", Integer.toString(spec.port()));
         return builder.start();
@@ -104,17 +104,17 @@ public final class InstanceLauncher {
     }
 
     private void createFiles(InstanceDirectory instanceDirectory) throws IOException {
-        if (Files.notExists(instanceDirectory.output())) {
-            Files.createFile(instanceDirectory.output(), OWNER_ONLY_FILE);
+        if (Files.notExists(instanceDirectory.outputFile())) {
+            Files.createFile(instanceDirectory.outputFile(), OWNER_ONLY_FILE);
         }
-        Files.createDirectories(instanceDirectory.home(), OWNER_ONLY_DIRECTORY);
+        Files.createDirectories(instanceDirectory.homeDirectory(), OWNER_ONLY_DIRECTORY);
         if (owner.isPresent()) {
-            Files.setOwner(instanceDirectory.output(), owner.get());
-            Files.setOwner(instanceDirectory.home(), owner.get());
+            Files.setOwner(instanceDirectory.outputFile(), owner.get());
+            Files.setOwner(instanceDirectory.homeDirectory(), owner.get());
         }
     }
 
-    static List<String> command(InstanceSpec spec, NodeId id, Path artifact) {
+    static List<String> commandLine(InstanceSpec spec, NodeId id, Path artifact) {
         Map<String, String> values = Map.of(
                 "artifact", artifact.toString(),
                 "port", Integer.toString(spec.port()),

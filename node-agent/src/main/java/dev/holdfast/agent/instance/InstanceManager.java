@@ -92,7 +92,7 @@ public final class InstanceManager implements AutoCloseable {
         try {
             instance.terminate();
         } catch (IOException e) {
-            throw notPersisted(e);
+            throw persistFailureProblem(e);
         }
         return instance.reconcile();
     }
@@ -103,11 +103,11 @@ public final class InstanceManager implements AutoCloseable {
             initialState.writeTo(instanceDirectory);
             return new SupervisedInstance(instanceDirectory, context);
         } catch (IOException e) {
-            throw notPersisted(e);
+            throw persistFailureProblem(e);
         }
     }
 
-    private static ProblemException notPersisted(IOException e) {
+    private static ProblemException persistFailureProblem(IOException e) {
         log.error("Cannot persist the instance state", e);
         return new ProblemException(
                 ProblemCode.COMMAND_NOT_PERSISTED, "Cannot persist the instance state: " + e.getMessage());
@@ -115,7 +115,7 @@ public final class InstanceManager implements AutoCloseable {
 
     /** Returns the reports of all instances, sorted by ID. */
     List<InstanceReport> reports() {
-        Map<Long, List<ProcessHandle>> all = ProcessGroup.all();
+        Map<Long, List<ProcessHandle>> all = ProcessGroup.membersByGroup();
         return instances.values().stream()
                 .map(instance -> instance.report().withCpu(instance.cpuTime(all)))
                 .sorted(Comparator.comparing(InstanceReport::id))
@@ -123,7 +123,7 @@ public final class InstanceManager implements AutoCloseable {
     }
 
     /** Returns the last lines of the instance's output, oldest first. */
-    List<String> output(NodeId id, int lines) {
+    List<String> tailOutput(NodeId id, int lines) {
         SupervisedInstance instance = Optional.ofNullable(instances.get(id))
                 .orElseThrow(() -> new ProblemException(
                         ProblemCode.NODE_NOT_FOUND,
@@ -156,7 +156,7 @@ public final class InstanceManager implements AutoCloseable {
     public void rotateOutput() {
         instances.forEach((id, instance) -> {
             try {
-                new OutputFile(instance.directory().output()).rotate();
+                new OutputFile(instance.directory().outputFile()).rotate();
             } catch (IOException e) {
                 log.warn("Cannot rotate the output of instance {}: {}", id, e.getMessage());
             }

@@ -46,14 +46,14 @@ final class InstanceProcesses {
     }
 
     /** Returns the time since SIGTERM was sent, or empty if it was not sent. */
-    Optional<Duration> sinceSigterm(long now) {
+    Optional<Duration> timeSinceSigterm(long now) {
         return sigtermSentAt.map(sentAt -> Duration.ofNanos(now - sentAt));
     }
 
     /**
      * Returns the total CPU time of the processes, or empty if the main process is not running.
      *
-     * @param all see {@link ProcessGroup#all}
+     * @param all see {@link ProcessGroup#membersByGroup}
      */
     Optional<Duration> cpuTime(Map<Long, List<ProcessHandle>> all) {
         if (!group.hasLiveLeader()) {

@@ -53,7 +53,7 @@ final class SupervisedInstance {
         long now = context.nanoClock().getAsLong();
         Optional<StartRecord> last = instanceDirectory.lastStart();
         Optional<StartRecord> running =
-                last.filter(start -> start.processes().hasSurvivors(context.bootId(), instanceDirectory.output()));
+                last.filter(start -> start.processes().hasSurvivors(context.bootId(), instanceDirectory.outputFile()));
         this.instanceDirectory = instanceDirectory;
         this.context = context;
         this.spec = instanceDirectory.spec();
@@ -67,7 +67,7 @@ final class SupervisedInstance {
                         .map(_ -> State.TERMINATING)
                         .orElse(running.isPresent() ? State.RUNNING : State.FETCHING),
                 terminationRequestedAt.or(() -> running.map(StartRecord::at)).orElseGet(context.clock()::instant),
-                restarts(),
+                restartCount(),
                 Optional.empty());
     }
 
@@ -83,11 +83,11 @@ final class SupervisedInstance {
                 attemptState(),
                 artifact.isPresent(),
                 now - backoffUntil >= 0,
-                processes.flatMap(running -> running.sinceSigterm(now)),
+                processes.flatMap(running -> running.timeSinceSigterm(now)),
                 spec.map(InstanceSpec::stopTimeout).orElse(Duration.ZERO));
         switch (InstanceDecider.decide(input)) {
             case NOTHING -> {}
-            case FETCH -> fetch();
+            case FETCH -> startDownload();
             case START -> start(artifact.orElseThrow());
             case BACK_OFF -> backOffAfterFailure(now);
             case TERMINATE -> processes.ifPresent(running -> running.terminate(now));
@@ -187,7 +187,7 @@ final class SupervisedInstance {
         };
     }
 
-    private void fetch() {
+    private void startDownload() {
         FutureTask<Path> task = new FutureTask<>(
                 () -> context.artifacts().fetch(spec.orElseThrow().artifact()));
         download = Optional.of(task);
@@ -268,10 +268,10 @@ final class SupervisedInstance {
     private void transitionTo(State state, Optional<String> detail) {
         Instant since =
                 report.state() == state ? report.since() : context.clock().instant();
-        report = new InstanceReport(instanceDirectory.id(), state, since, restarts(), detail);
+        report = new InstanceReport(instanceDirectory.id(), state, since, restartCount(), detail);
     }
 
-    private int restarts() {
+    private int restartCount() {
         return Math.max(0, starts - 1);
     }
 }

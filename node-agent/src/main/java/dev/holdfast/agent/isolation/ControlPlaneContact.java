@@ -34,7 +34,7 @@ public final class ControlPlaneContact {
         return Duration.ofNanos(nanoClock.getAsLong() - lastContactAt);
     }
 
-    public synchronized Optional<Duration> sinceConfirmed() {
+    public synchronized Optional<Duration> timeSinceConfirmed() {
         return confirmedAt.map(at -> Duration.ofNanos(nanoClock.getAsLong() - at));
     }
 }

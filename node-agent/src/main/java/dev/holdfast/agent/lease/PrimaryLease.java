@@ -45,7 +45,7 @@ public final class PrimaryLease {
     }
 
     /** Returns the ID of this agent process. */
-    public String instance() {
+    public String instanceId() {
         return instance;
     }
 
@@ -78,7 +78,7 @@ public final class PrimaryLease {
 
     /** Starts the watchdog if a lease is in effect and the watchdog is not running. */
     public synchronized void ensureWatchdog() throws IOException {
-        if (remaining().isPositive()) {
+        if (remainingTime().isPositive()) {
             watchdog.ensureRunning();
         }
     }
@@ -93,13 +93,13 @@ public final class PrimaryLease {
     }
 
     /** Returns the remaining time, or zero if the lease has expired or was never acquired. */
-    public synchronized Duration remaining() {
+    public synchronized Duration remainingTime() {
         Duration remaining = expiry.map(until -> until.minus(clock.now())).orElse(Duration.ZERO);
         return remaining.isNegative() ? Duration.ZERO : remaining;
     }
 
     /** Returns whether the server may run as the primary, which ends {@link #STOP_MARGIN} before expiry. */
     public boolean isValid() {
-        return remaining().compareTo(STOP_MARGIN) > 0;
+        return remainingTime().compareTo(STOP_MARGIN) > 0;
     }
 }

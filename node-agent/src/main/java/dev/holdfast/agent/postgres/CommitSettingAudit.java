@@ -70,7 +70,7 @@ final class CommitSettingAudit {
     /** Records each weak value as drift. */
     void run() throws PostgresException {
         try (Connection connection =
-                local.sql().borrowConnection(local.timeouts().call())) {
+                local.sqlClient().borrowConnection(local.timeouts().call())) {
             List<SessionDefault> current = sessionDefaults(connection);
             NavigableSet<String> weak = new TreeSet<>();
             current.forEach(setting -> weak.add(setting.description()));
@@ -90,7 +90,7 @@ final class CommitSettingAudit {
     private void record(String message, NavigableSet<String> settings) {
         if (!settings.isEmpty()) {
             String list = String.join(", ", settings);
-            local.drift().record(message.formatted(list.substring(0, Math.min(list.length(), MAX_LENGTH))), true);
+            local.driftLog().record(message.formatted(list.substring(0, Math.min(list.length(), MAX_LENGTH))), true);
         }
     }
 
@@ -102,7 +102,7 @@ final class CommitSettingAudit {
     private Optional<String> loadedValue(Connection pooled) throws SQLException {
         Optional<String> reload = PostgresClient.queryValue(pooled, PostgresClient.CONF_LOAD_TIME);
         if (!reload.equals(lastReload)) {
-            try (Connection fresh = local.sql().connect(local.timeouts().call())) {
+            try (Connection fresh = local.sqlClient().connect(local.timeouts().call())) {
                 loadedValue = PostgresClient.queryValue(fresh, SERVER_VALUE);
             }
             lastReload = reload;

@@ -41,9 +41,9 @@ final class ConsistencyCheckExecutor {
     /** Waits until the standby has replayed WAL up to the position. */
     void awaitReplay(Lsn position, Duration timeout) throws PostgresException, InterruptedException {
         boolean replayed = local.poller()
-                .until(
+                .pollUntil(
                         timeout,
-                        () -> local.sql()
+                        () -> local.sqlClient()
                                 .queryValue(local.timeouts().call(), "SELECT pg_last_wal_replay_lsn()")
                                 .map(Lsn::parse)
                                 .filter(end -> !end.isBefore(position))
@@ -56,7 +56,7 @@ final class ConsistencyCheckExecutor {
 
     /** Runs the check and returns its single row as text. */
     String execute(ConsistencyCheck check, Duration timeout) throws PostgresException {
-        try (Connection connection = local.sql().connect(check.database(), timeout.plus(SOCKET_TIMEOUT_MARGIN))) {
+        try (Connection connection = local.sqlClient().connect(check.database(), timeout.plus(SOCKET_TIMEOUT_MARGIN))) {
             connection.setReadOnly(true);
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {
@@ -65,7 +65,7 @@ final class ConsistencyCheckExecutor {
                 statement.setEscapeProcessing(false);
                 statement.setMaxRows(2);
                 try (ResultSet rows = statement.executeQuery(check.sql())) {
-                    return singleRow(rows);
+                    return readSingleRow(rows);
                 }
             }
         } catch (SQLException e) {
@@ -73,7 +73,7 @@ final class ConsistencyCheckExecutor {
         }
     }
 
-    private static String singleRow(ResultSet rows) throws SQLException, PostgresException {
+    private static String readSingleRow(ResultSet rows) throws SQLException, PostgresException {
         if (!rows.next()) {
             throw new PostgresException("the query must return exactly one row (got no rows)");
         }

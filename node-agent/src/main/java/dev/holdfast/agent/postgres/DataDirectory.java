@@ -58,7 +58,7 @@ final class DataDirectory {
     }
 
     int majorVersion() throws PostgresException {
-        return perform(
+        return runFileOperation(
                 "read PG_VERSION",
                 () -> Integer.parseInt(
                         Files.readString(path.resolve("PG_VERSION")).strip()));
@@ -74,12 +74,12 @@ final class DataDirectory {
 
     /** Returns whether the directory links to tablespaces in other locations. */
     boolean hasTablespaces() throws PostgresException {
-        return perform("list tablespaces", () -> !FileTree.isAbsentOrEmpty(path.resolve("pg_tblspc")));
+        return runFileOperation("list tablespaces", () -> !FileTree.isAbsentOrEmpty(path.resolve("pg_tblspc")));
     }
 
     /** Ensures that the server starts as a standby, regardless of who starts it. */
     void createStandbySignal() throws PostgresException {
-        perform("create " + STANDBY_SIGNAL, () -> {
+        runFileOperation("create " + STANDBY_SIGNAL, () -> {
             if (!hasStandbySignal()) {
                 DurableFile.write(path.resolve(STANDBY_SIGNAL), "");
             }
@@ -88,7 +88,7 @@ final class DataDirectory {
     }
 
     void removeStandbySignal() throws PostgresException {
-        perform("remove " + STANDBY_SIGNAL, () -> {
+        runFileOperation("remove " + STANDBY_SIGNAL, () -> {
             DurableFile.delete(path.resolve(STANDBY_SIGNAL));
             return path;
         });
@@ -104,7 +104,7 @@ final class DataDirectory {
             EngineSettings.Network network,
             boolean clientsBlocked)
             throws PostgresException {
-        perform("write the managed settings", () -> {
+        runFileOperation("write the managed settings", () -> {
             if (settings.upstreamConnection().isPresent()) {
                 writePasswordFile(settings.upstreamConnection().get().passwordFileContent());
             }
@@ -112,7 +112,7 @@ final class DataDirectory {
             Path main = configuration.resolve("postgresql.conf");
             String content = Files.readString(main);
             if (content.lines().map(String::strip).noneMatch(ManagedSettings.INCLUDE::equals)) {
-                DurableFile.edit(
+                DurableFile.replaceContent(
                         main,
                         content + "\n# Added by the Holdfast node-agent to include the settings that it manages.\n"
                                 + ManagedSettings.INCLUDE + "\n");
@@ -127,7 +127,7 @@ final class DataDirectory {
                     network.hba(),
                     clientsBlocked);
             if (!desired.equals(entries)) {
-                DurableFile.edit(hba, desired);
+                DurableFile.replaceContent(hba, desired);
             }
             return path;
         });
@@ -171,26 +171,26 @@ final class DataDirectory {
      * original.
      */
     void configureAsCopy(Path originalConfiguration, Optional<String> restoreCommand) throws PostgresException {
-        perform("write the settings of the copy", () -> {
+        runFileOperation("write the settings of the copy", () -> {
             DurableFile.write(
                     path.resolve("postgresql.conf"),
-                    "include " + ManagedSettings.quoted(originalConfiguration.resolve("postgresql.conf") + "")
-                            + "\ndata_directory = " + ManagedSettings.quoted(path + "") + "\nrestore_command = "
-                            + ManagedSettings.quoted(restoreCommand.orElse("")) + "\n");
+                    "include " + ManagedSettings.quote(originalConfiguration.resolve("postgresql.conf") + "")
+                            + "\ndata_directory = " + ManagedSettings.quote(path + "") + "\nrestore_command = "
+                            + ManagedSettings.quote(restoreCommand.orElse("")) + "\n");
             return path;
         });
     }
 
     /** Returns whether {@code pg_hba.conf} rejects all connections except those of the agents. */
     boolean areClientsBlocked() throws PostgresException {
-        return perform(
+        return runFileOperation(
                 "read pg_hba.conf",
                 () -> HbaBlock.blocksClients(Files.readString(configuration.resolve("pg_hba.conf"))));
     }
 
     /** Copies the user's configuration files from another data directory of this node. */
     void copyUserConfigurationFrom(Path other) throws PostgresException {
-        perform("copy the configuration files from " + other, () -> {
+        runFileOperation("copy the configuration files from " + other, () -> {
             for (String name : USER_CONFIGURATION_FILES) {
                 if (Files.exists(other.resolve(name))) {
                     Files.copy(other.resolve(name), path.resolve(name), StandardCopyOption.REPLACE_EXISTING);
@@ -207,7 +207,7 @@ final class DataDirectory {
     /** Returns whether the managed settings on disk equal these. */
     boolean hasSettings(ManagedSettings settings) throws PostgresException {
         Path file = managedSettingsFile();
-        return perform(
+        return runFileOperation(
                 "read the managed settings",
                 () -> Files.exists(file) && Files.readString(file).equals(settings.render()));
     }
@@ -219,7 +219,7 @@ final class DataDirectory {
 
     /** Records the fencing token of the command that cloned this directory. An empty token removes the record. */
     void markCloned(NodeId node, Optional<FencingToken> token) throws PostgresException {
-        perform("update " + CLONED_BY, () -> {
+        runFileOperation("update " + CLONED_BY, () -> {
             Path file = path.resolve(CLONED_BY);
             if (token.isPresent()) {
                 DurableFile.write(
@@ -238,7 +238,7 @@ final class DataDirectory {
      */
     Optional<FencingToken> clonedBy(NodeId node) throws PostgresException {
         Path file = path.resolve(CLONED_BY);
-        return perform("read " + file, () -> {
+        return runFileOperation("read " + file, () -> {
             String[] fields =
                     Files.exists(file) ? Files.readString(file).strip().split(" ", -1) : new String[0];
             return fields.length == CLONED_BY_FIELDS && fields[0].equals(node.value())
@@ -251,7 +251,7 @@ final class DataDirectory {
         T run() throws IOException;
     }
 
-    private <T> T perform(String description, FileOperation<T> operation) throws PostgresException {
+    private <T> T runFileOperation(String description, FileOperation<T> operation) throws PostgresException {
         try {
             return operation.run();
         } catch (IOException | NumberFormatException e) {

@@ -219,8 +219,8 @@ final class DataDirectoryCopier {
     }
 
     private String conninfo(Endpoint upstream) {
-        return "host=" + LibpqQuoting.quoted(upstream.host()) + " port=" + upstream.port() + " user="
-                + LibpqQuoting.quoted(settings.credentials().username()) + " dbname=postgres"
+        return "host=" + LibpqQuoting.quote(upstream.host()) + " port=" + upstream.port() + " user="
+                + LibpqQuoting.quote(settings.credentials().username()) + " dbname=postgres"
                 + " connect_timeout=5 application_name=" + PostgresClient.APPLICATION_NAME
                 + settings.credentials().tls().libpqOptions() + ManagedSettings.KEEPALIVES;
     }

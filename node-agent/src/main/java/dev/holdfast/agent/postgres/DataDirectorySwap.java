@@ -49,7 +49,7 @@ final class DataDirectorySwap {
 
     /** Returns the directory in which a new copy is created. */
     Path stagingDirectory() {
-        return sibling(".new");
+        return siblingPath(".new");
     }
 
     /**
@@ -120,7 +120,7 @@ final class DataDirectorySwap {
             if (FileTree.isAbsentOrEmpty(data)) {
                 Files.deleteIfExists(data);
             } else {
-                Path name = sibling(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
+                Path name = siblingPath(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
                 DurableFile.rename(data, name);
                 retained = Optional.of(name);
             }
@@ -137,7 +137,7 @@ final class DataDirectorySwap {
      * data.
      */
     Path retainStaging(Instant now) throws PostgresException {
-        Path name = sibling(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
+        Path name = siblingPath(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
         try {
             DurableFile.rename(stagingDirectory(), name);
             return name;
@@ -187,7 +187,7 @@ final class DataDirectorySwap {
     }
 
     /** Returns the directories that exceed the retention time or the number of copies, oldest first. */
-    List<Path> expired(Duration retention, int copies, Instant now) throws PostgresException {
+    List<Path> expiredDirectories(Duration retention, int copies, Instant now) throws PostgresException {
         List<Path> retained = retainedDirectories();
         List<Path> excess = retained.subList(0, Math.max(0, retained.size() - copies));
         return retained.stream()
@@ -203,7 +203,7 @@ final class DataDirectorySwap {
     void delete(Path retained) throws PostgresException {
         finishDeleting();
         try {
-            DurableFile.rename(retained, sibling(DELETED_SUFFIX));
+            DurableFile.rename(retained, siblingPath(DELETED_SUFFIX));
         } catch (IOException e) {
             throw new PostgresException("Cannot delete the old data in " + retained + ": " + e.getMessage(), e);
         }
@@ -212,7 +212,7 @@ final class DataDirectorySwap {
 
     void finishDeleting() throws PostgresException {
         try {
-            FileTree.delete(sibling(DELETED_SUFFIX));
+            FileTree.delete(siblingPath(DELETED_SUFFIX));
         } catch (IOException e) {
             throw new PostgresException("Cannot delete old data: " + e.getMessage(), e);
         }
@@ -235,7 +235,7 @@ final class DataDirectorySwap {
         return ".replaced-";
     }
 
-    private Path sibling(String suffix) {
+    private Path siblingPath(String suffix) {
         return parentDirectory().resolve(data.getFileName() + suffix);
     }
 

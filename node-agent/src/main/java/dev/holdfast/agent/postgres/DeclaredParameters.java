@@ -91,7 +91,7 @@ final class DeclaredParameters {
     /**
      * Returns the parameters to write to the configuration. The cluster's parameters take precedence over the agent's.
      */
-    Map<String, String> effective() throws PostgresException {
+    Map<String, String> effectiveParameters() throws PostgresException {
         Map<String, String> all = new HashMap<>(agentParameters);
         StoredParameters stored = load();
         all.putAll(stored.desired());

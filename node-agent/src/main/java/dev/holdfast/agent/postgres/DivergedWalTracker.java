@@ -55,11 +55,11 @@ final class DivergedWalTracker {
      */
     Optional<Extent> measure(PostgresClient source, ServerObservation primary, FencingToken token)
             throws PostgresException {
-        if (!local.data().exists() || local.isRunning() || local.unusableData().isSet()) {
+        if (!local.dataDirectory().exists() || local.isRunning() || local.unusableDataMarker().isSet()) {
             return Optional.empty();
         }
         // Discard earlier measurements of data that has not been replaced since.
-        List<DivergedWal> wals = new ArrayList<>(recent());
+        List<DivergedWal> wals = new ArrayList<>(recentDivergences());
         wals.removeIf(wal -> wal.retainedDirectory().isEmpty());
         Optional<Extent> extent = measureExtent(source, primary);
         wals.add(new DivergedWal(token.epoch(), extent, Optional.empty()));
@@ -71,7 +71,7 @@ final class DivergedWalTracker {
     boolean mayHaveDiverged(PostgresClient source, ServerObservation primary) {
         try {
             Optional<Lsn> from = findFork(source, primary);
-            return from.isEmpty() || local.wal().hasRecordAt(from.get());
+            return from.isEmpty() || local.walDirectory().hasRecordAt(from.get());
         } catch (PostgresException e) {
             log.warn("Cannot determine whether this server's WAL has diverged from the upstream: {}", e.getMessage());
             return true;
@@ -85,7 +85,7 @@ final class DivergedWalTracker {
                 log.warn("Cannot determine where the upstream's timeline forked from this server's");
                 return Optional.empty();
             }
-            Extent found = local.wal().scanFrom(from.get());
+            Extent found = local.walDirectory().scanFrom(from.get());
             log.info(
                     "Found {} bytes of diverged WAL from LSN {}, with {} committed transactions",
                     found.bytes(),
@@ -103,19 +103,19 @@ final class DivergedWalTracker {
      * to be replaced.
      */
     private Optional<Lsn> findFork(PostgresClient source, ServerObservation primary) throws PostgresException {
-        Optional<Long> localTimeline = local.wal().newestTimeline();
+        Optional<Long> localTimeline = local.walDirectory().newestTimeline();
         if (localTimeline.isEmpty()) {
             return Optional.empty();
         }
-        TimelineHistory upstreamHistory = source.history(local.timeouts().call(), primary.timeline());
-        return local.wal()
-                .history(localTimeline.get())
+        TimelineHistory upstreamHistory = source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
+        return local.walDirectory()
+                .readHistory(localTimeline.get())
                 .flatMap(localHistory -> localHistory.commonEnd(upstreamHistory));
     }
 
     /** Adds the location of the retained data and the rejoin method to the last measurement. */
     void recordRetained(Optional<Path> directory, String rejoinMethod) throws PostgresException {
-        List<DivergedWal> wals = new ArrayList<>(recent());
+        List<DivergedWal> wals = new ArrayList<>(recentDivergences());
         if (directory.isPresent()
                 && !wals.isEmpty()
                 && wals.getLast().retainedDirectory().isEmpty()) {
@@ -133,7 +133,7 @@ final class DivergedWalTracker {
     }
 
     /** Returns the stored entries, oldest first. */
-    List<DivergedWal> recent() throws PostgresException {
+    List<DivergedWal> recentDivergences() throws PostgresException {
         try {
             return Files.exists(file)
                     ? List.of(JSON.readValue(Files.readString(file), DivergedWal[].class))

@@ -51,7 +51,7 @@ final class DriftLog {
     }
 
     /** Returns the entries, oldest first. */
-    synchronized List<Drift> recent() {
+    synchronized List<Drift> recentDrifts() {
         long now = nanoClock.getAsLong();
         return entries.stream()
                 .map(entry -> new Drift(

@@ -50,8 +50,8 @@ final class DurabilityAudit {
 
     /** Records that the server, in either role, reports WAL as flushed that a power failure would lose. */
     void checkFsync() throws PostgresException {
-        if (local.sql().queryValue(local.timeouts().call(), "SHOW fsync").equals(Optional.of("off"))) {
-            local.drift().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
+        if (local.sqlClient().queryValue(local.timeouts().call(), "SHOW fsync").equals(Optional.of("off"))) {
+            local.driftLog().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
         }
     }
 
@@ -61,32 +61,32 @@ final class DurabilityAudit {
             commitSetting.run();
         }
         List<Sender> previous = suspects;
-        suspects = local.sql().withConnection(local.timeouts().call(), DurabilityAudit::senders).stream()
+        suspects = local.sqlClient().withConnection(local.timeouts().call(), DurabilityAudit::querySenders).stream()
                 .filter(sender -> sender.isForeign(quorum))
                 .toList();
         for (Sender sender : suspects) {
             // The two views are not read atomically, so a sender that is just exiting can appear to have no slot.
             if (previous.contains(sender)) {
-                terminate(sender, quorum);
+                terminateSender(sender, quorum);
             }
         }
     }
 
-    private void terminate(Sender sender, SyncQuorum quorum) throws PostgresException {
-        local.drift()
+    private void terminateSender(Sender sender, SyncQuorum quorum) throws PostgresException {
+        local.driftLog()
                 .record(
                         "Terminated a replication connection from " + sender.client()
                                 + " that used the name or slot of a standby (application_name \"" + sender.name()
                                 + "\", slot \"" + sender.slot() + "\"). Give that client its own name and slot",
                         sender.countsToward(quorum));
-        local.sql()
+        local.sqlClient()
                 .queryValue(
                         local.timeouts().call(),
                         "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE pid = ?",
                         sender.pid());
     }
 
-    private static List<Sender> senders(Connection connection) throws SQLException {
+    private static List<Sender> querySenders(Connection connection) throws SQLException {
         List<Sender> senders = new ArrayList<>();
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SENDERS)) {

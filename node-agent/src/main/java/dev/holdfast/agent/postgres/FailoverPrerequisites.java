@@ -50,7 +50,7 @@ final class FailoverPrerequisites {
         }
         lastCheck = Optional.of(now);
         // A pooled session would hide a changed password, which replication uses too.
-        try (Connection connection = local.sql().connect(local.timeouts().call())) {
+        try (Connection connection = local.sqlClient().connect(local.timeouts().call())) {
             blockedReason = PostgresClient.queryValue(connection, FIRST_BLOCKED_REASON, SlotName.PREFIX);
         } catch (SQLException e) {
             if (!String.valueOf(e.getSQLState()).startsWith(LOGIN_REJECTED)) {

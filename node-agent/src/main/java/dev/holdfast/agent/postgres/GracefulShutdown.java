@@ -80,7 +80,7 @@ final class GracefulShutdown {
             local.awaitArchiver();
         }
         local.markAsStandby();
-        if (local.data().exists()) {
+        if (local.dataDirectory().exists()) {
             // The server is not reloaded before it stops. If it is reloaded externally, no standby can acknowledge its
             // commits.
             local.configure(local.standbySettings(Optional.empty()), false);
@@ -98,14 +98,14 @@ final class GracefulShutdown {
         try {
             Optional<String> switched = local.observe().inRecovery()
                     ? Optional.empty()
-                    : local.sql()
+                    : local.sqlClient()
                             .queryValue(
                                     local.timeouts().call(),
                                     "SELECT pg_switch_wal() WHERE current_setting('archive_mode') = 'off'");
             if (switched.isPresent()) {
                 Lsn marker = local.writeWalMarker();
                 boolean flushed = local.poller()
-                        .until(WAL_SWITCH_TIMEOUT, () -> local.observe().isFlushedBySomeStandby(marker));
+                        .pollUntil(WAL_SWITCH_TIMEOUT, () -> local.observe().isFlushedBySomeStandby(marker));
                 log.debug("The new WAL segment has {}reached a standby", flushed ? "" : "not ");
             }
         } catch (PostgresException e) {
@@ -122,7 +122,7 @@ final class GracefulShutdown {
     private void prepareShutdown(Duration timeout) throws InterruptedException {
         try {
             local.pauseArchiver();
-            local.sql().execute(timeout, "CHECKPOINT");
+            local.sqlClient().execute(timeout, "CHECKPOINT");
             terminateStuckSenders();
         } catch (PostgresException e) {
             log.info("Cannot prepare the shutdown; continuing: {}", e.getMessage());
@@ -138,7 +138,7 @@ final class GracefulShutdown {
      */
     private void terminateStuckSenders() throws PostgresException, InterruptedException {
         Set<LaggingStandby> stuck = laggingStandbys();
-        boolean progressed = local.poller().until(STUCK_AFTER, () -> {
+        boolean progressed = local.poller().pollUntil(STUCK_AFTER, () -> {
             stuck.retainAll(laggingStandbys());
             return stuck.isEmpty();
         });
@@ -153,9 +153,9 @@ final class GracefulShutdown {
     /** The sender may need a second signal, because it tries to send a final message to its standby. */
     private void terminateSender(LaggingStandby standby) throws PostgresException, InterruptedException {
         boolean terminated = local.poller()
-                .until(
+                .pollUntil(
                         local.timeouts().call(),
-                        () -> local.sql()
+                        () -> local.sqlClient()
                                 .queryValue(
                                         local.timeouts().call(),
                                         "SELECT pg_terminate_backend(pid) FROM pg_stat_replication"

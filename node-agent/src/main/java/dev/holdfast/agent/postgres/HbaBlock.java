@@ -52,7 +52,7 @@ final class HbaBlock {
         block.add(BEGIN);
         for (String network : concat(List.of("127.0.0.1/32", "::1/128"), networks)) {
             block.add(
-                    (tls ? "hostssl" : "host") + " all,replication " + quoted(role) + " " + network + " scram-sha-256");
+                    (tls ? "hostssl" : "host") + " all,replication " + quote(role) + " " + network + " scram-sha-256");
         }
         if (clientsBlocked) {
             block.add(REJECT_LOCAL);
@@ -84,7 +84,7 @@ final class HbaBlock {
         return all;
     }
 
-    private static String quoted(String name) {
+    private static String quote(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

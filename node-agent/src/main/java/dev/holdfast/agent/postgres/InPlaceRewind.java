@@ -49,7 +49,7 @@ final class InPlaceRewind {
         return binaries.has("pg_rewind")
                 && primary.queryValue(call, otherSlots, ownSlot).isPresent()
                 && local.poller()
-                        .until(
+                        .pollUntil(
                                 SECOND_COPY_TIMEOUT,
                                 () -> primary.queryValue(
                                                 call,
@@ -67,9 +67,9 @@ final class InPlaceRewind {
      */
     Path saveDivergedWal(DivergedWal.Extent diverged, long segmentSize, Instant now)
             throws PostgresException, InterruptedException {
-        Path data = local.data().path();
+        Path data = local.dataDirectory().path();
         List<String> files = new ArrayList<>();
-        local.wal()
+        local.walDirectory()
                 .filesCovering(diverged.from(), diverged.end(), segmentSize)
                 .forEach(name -> files.add("pg_wal/" + name));
         // An earlier attempt saved the WAL before crash recovery could recycle any of it.
@@ -80,7 +80,7 @@ final class InPlaceRewind {
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        for (String name : LeftoverWalArchiver.unarchived(data)) {
+        for (String name : LeftoverWalArchiver.unarchivedFiles(data)) {
             files.addAll(List.of("pg_wal/" + name, "pg_wal/archive_status/" + name + ".ready"));
         }
         files.addAll(DataDirectory.USER_CONFIGURATION_FILES);
@@ -107,7 +107,7 @@ final class InPlaceRewind {
      */
     Optional<String> rewind(Endpoint upstream, PostgresClient primary, Path saved)
             throws PostgresException, InterruptedException {
-        DataDirectory data = local.data();
+        DataDirectory data = local.dataDirectory();
         // If anyone starts it while standby.signal is missing, its commits wait forever.
         ManagedSettings fenced = local.standbySettings(Optional.empty());
         local.configure(
@@ -125,14 +125,14 @@ final class InPlaceRewind {
                     local.settings().configurationDirectory(), local.settings().restoreCommand());
         }
         copier.checkpoint(primary);
-        local.unusableData().set(Optional.of(saved));
+        local.unusableDataMarker().set(Optional.of(saved));
         try {
             copier.runRewind(data, upstream);
             return Optional.empty();
         } catch (PostgresException e) {
             data.createStandbySignal();
             if (DataDirectoryCopier.failedBeforeChanges(e)) {
-                local.unusableData().clear();
+                local.unusableDataMarker().clear();
             }
             return Optional.of("the rewind failed: " + e.getMessage());
         }
@@ -140,7 +140,7 @@ final class InPlaceRewind {
 
     /** Kills a {@code pg_rewind} that has outlived its agent, because it would write into the directory that replaces its target. */
     void killOrphan() {
-        String target = "--target-pgdata=" + local.data().path();
+        String target = "--target-pgdata=" + local.dataDirectory().path();
         ProcessHandle.allProcesses()
                 .filter(process -> process.info()
                         .arguments()

@@ -73,7 +73,7 @@ final class LeftoverWalArchiver {
     }
 
     /** Returns what cannot be archived and why, or empty if there is no error. */
-    Optional<String> error() {
+    Optional<String> lastError() {
         return error;
     }
 
@@ -82,7 +82,7 @@ final class LeftoverWalArchiver {
         if (!local.isRunning()) {
             return;
         }
-        Optional<Long> timeline = local.wal().newestTimeline();
+        Optional<Long> timeline = local.walDirectory().newestTimeline();
         if (timeline.isEmpty()) {
             return;
         }
@@ -90,8 +90,8 @@ final class LeftoverWalArchiver {
         for (Path retained : swap.retainedDirectories()) {
             pass.archiveReadyFiles(retained);
         }
-        if (local.data().hasStandbySignal()) {
-            pass.archiveReadyFiles(local.data().path());
+        if (local.dataDirectory().hasStandbySignal()) {
+            pass.archiveReadyFiles(local.dataDirectory().path());
         } else if (timeline.get() != checkedTimeline) {
             pass.archiveReceived();
         }
@@ -110,7 +110,7 @@ final class LeftoverWalArchiver {
 
         Pass(long timeline) throws PostgresException {
             this.timeline = timeline;
-            this.command = local.sql()
+            this.command = local.sqlClient()
                     .queryValue(
                             local.timeouts().call(),
                             "SELECT current_setting('archive_command') WHERE current_setting('archive_mode') = 'on'")
@@ -146,7 +146,7 @@ final class LeftoverWalArchiver {
                         if (!local.isRunning()) {
                             return; // Checked again when the server is running.
                         }
-                        archive(local.data().path(), file);
+                        archive(local.dataDirectory().path(), file);
                     }
                 }
             }
@@ -156,7 +156,7 @@ final class LeftoverWalArchiver {
         }
 
         private boolean wasRecentlyPromoted() throws PostgresException {
-            Path history = walDirectory(local.data().path()).resolve(TimelineHistory.fileName(timeline));
+            Path history = walDirectory(local.dataDirectory().path()).resolve(TimelineHistory.fileName(timeline));
             try {
                 Instant since = Files.getLastModifiedTime(history).toInstant();
                 return since.plus(RECENT_PROMOTION).isAfter(clock.instant());
@@ -169,7 +169,7 @@ final class LeftoverWalArchiver {
         }
 
         private Deque<String> findMissingSegments() throws PostgresException, InterruptedException {
-            Path data = local.data().path();
+            Path data = local.dataDirectory().path();
             List<String> newestFirst = filesWithStatus(data, DONE_SUFFIX).stream()
                     .filter(file -> SEGMENT.matcher(file).matches())
                     .filter(file -> Long.parseLong(file.substring(0, TIMELINE_DIGITS), 16) < timeline)
@@ -197,7 +197,7 @@ final class LeftoverWalArchiver {
                     || Files.notExists(walDirectory(data).resolve(file))) {
                 return false;
             }
-            boolean inPlace = data.equals(local.data().path());
+            boolean inPlace = data.equals(local.dataDirectory().path());
             String path = inPlace
                     ? "pg_wal/" + file
                     : walDirectory(data).resolve(file).toString();
@@ -237,7 +237,7 @@ final class LeftoverWalArchiver {
 
     private boolean isArchived(Path data, String file) throws PostgresException, InterruptedException {
         Optional<String> restore = local.settings().restoreCommand();
-        Path fetched = walDirectory(local.data().path()).resolve(COMPARISON_FILE);
+        Path fetched = walDirectory(local.dataDirectory().path()).resolve(COMPARISON_FILE);
         try {
             if (restore.isEmpty()) {
                 return false;
@@ -260,7 +260,7 @@ final class LeftoverWalArchiver {
 
     /** Runs the command as PostgreSQL does: in the data directory, and as the same user. */
     private void run(String command) throws PostgresException, InterruptedException {
-        binaries.runIn(local.data().path(), List.of("sh", "-c", command), COMMAND_TIMEOUT);
+        binaries.runIn(local.dataDirectory().path(), List.of("sh", "-c", command), COMMAND_TIMEOUT);
     }
 
     /**
@@ -312,7 +312,7 @@ final class LeftoverWalArchiver {
     }
 
     /** Returns the names of the WAL files that are waiting to be archived. */
-    static List<String> unarchived(Path data) throws PostgresException {
+    static List<String> unarchivedFiles(Path data) throws PostgresException {
         return filesWithStatus(data, READY_SUFFIX);
     }
 

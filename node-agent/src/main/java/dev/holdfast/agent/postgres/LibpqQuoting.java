@@ -5,7 +5,7 @@ final class LibpqQuoting {
 
     private LibpqQuoting() {}
 
-    static String quoted(String value) {
+    static String quote(String value) {
         return "'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'";
     }
 }

@@ -65,7 +65,7 @@ final class LocalServer {
                         settings.credentials().username(),
                         settings.credentials().password(),
                         ReplicationTls.DEFAULT)
-                .pooled();
+                .withConnectionPool();
         this.postmasterProbe = new PostmasterProbe(address, poller::now);
     }
 
@@ -81,24 +81,24 @@ final class LocalServer {
         return poller;
     }
 
-    DriftLog drift() {
+    DriftLog driftLog() {
         return drift;
     }
 
-    DataDirectory data() {
+    DataDirectory dataDirectory() {
         return data;
     }
 
-    UnusableDataMarker unusableData() {
+    UnusableDataMarker unusableDataMarker() {
         return unusableData;
     }
 
-    WalDirectory wal() {
+    WalDirectory walDirectory() {
         return wal;
     }
 
     /** Returns the client for SQL queries. */
-    PostgresClient sql() {
+    PostgresClient sqlClient() {
         return client;
     }
 
@@ -287,7 +287,7 @@ final class LocalServer {
             Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
             configure(desired, clientsBlocked);
             PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
-            inEffect = poller.until(timeouts().call(), () -> isInEffectAfterReload(before, desired, connection));
+            inEffect = poller.pollUntil(timeouts().call(), () -> isInEffectAfterReload(before, desired, connection));
         } catch (SQLException e) {
             throw new PostgresException("Cannot reload the PostgreSQL configuration: " + e.getMessage(), e);
         }
@@ -368,9 +368,9 @@ final class LocalServer {
 
     private Map<String, String> effectiveParameters() throws PostgresException {
         if (slotWalLimit.isEmpty()) {
-            slotWalLimit = Optional.of(SlotWalLimit.limit(settings.data()));
+            slotWalLimit = Optional.of(SlotWalLimit.computeLimit(settings.data()));
         }
-        Map<String, String> effective = new HashMap<>(parameters.effective());
+        Map<String, String> effective = new HashMap<>(parameters.effectiveParameters());
         effective.putIfAbsent(SlotWalLimit.SETTING, slotWalLimit.get());
         return effective;
     }

@@ -24,7 +24,7 @@ final class LogicalSlots {
      * synchronization and hold back {@code catalog_xmin}. Slots that were created on the standby itself are kept.
      */
     static void dropOrphans(LocalServer standby) throws PostgresException {
-        standby.sql()
+        standby.sqlClient()
                 .queryValue(standby.timeouts().call(), """
                         SELECT string_agg(slot_name, ', ') FROM (
                             SELECT slot_name, pg_drop_replication_slot(slot_name) FROM pg_replication_slots AS s

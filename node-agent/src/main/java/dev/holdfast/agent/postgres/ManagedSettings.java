@@ -89,20 +89,20 @@ record ManagedSettings(
             parts.put("application_name", node.value());
             parts.put("connect_timeout", "3");
             return parts.entrySet().stream()
-                    .map(part -> part.getKey() + "=" + LibpqQuoting.quoted(part.getValue()))
+                    .map(part -> part.getKey() + "=" + LibpqQuoting.quote(part.getValue()))
                     .collect(Collectors.joining(" ", "", tls.libpqOptions() + KEEPALIVES));
         }
 
         /** Returns the content of {@link #PASSWORD_FILE}, whose fields are separated by colons. */
         String passwordFileContent() {
-            return "*:*:*:" + escaped(username) + ":" + escaped(password) + "\n";
+            return "*:*:*:" + escapePassfileField(username) + ":" + escapePassfileField(password) + "\n";
         }
 
-        private static String escaped(String text) {
+        private static String escapePassfileField(String text) {
             return text.replace("\\", "\\\\").replace(":", "\\:");
         }
 
-        String slot() {
+        String slotName() {
             return SlotName.of(node);
         }
 
@@ -138,7 +138,7 @@ record ManagedSettings(
         settings.put("primary_conninfo", primaryConninfo());
         settings.put(
                 "primary_slot_name",
-                upstreamConnection.map(UpstreamConnection::slot).orElse(""));
+                upstreamConnection.map(UpstreamConnection::slotName).orElse(""));
         standbyNames.ifPresent(names -> settings.put("synchronous_standby_names", names));
         // The archive may contain WAL that a former primary wrote when it could no longer acknowledge commits. A
         // standby that restored it would have to be cloned, and a detached standby would still receive WAL.
@@ -167,7 +167,7 @@ record ManagedSettings(
             settings.putIfAbsent("synchronized_standby_slots", synchronousSlots());
         }
         return settings.entrySet().stream()
-                .map(setting -> setting.getKey() + " = " + quoted(setting.getValue()))
+                .map(setting -> setting.getKey() + " = " + quote(setting.getValue()))
                 .collect(Collectors.joining(
                         "\n",
                         "# Managed by the Holdfast node-agent, which overwrites this file. Put your own settings elsewhere.\n",
@@ -184,7 +184,7 @@ record ManagedSettings(
     }
 
     /** Quotes a value for a configuration file, in which, unlike in SQL, a backslash starts an escape sequence. */
-    static String quoted(String value) {
+    static String quote(String value) {
         return "'" + value.replace("\\", "\\\\").replace("'", "''") + "'";
     }
 

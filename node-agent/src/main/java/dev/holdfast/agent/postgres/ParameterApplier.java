@@ -79,7 +79,7 @@ final class ParameterApplier {
         Optional<String> errors;
         try {
             reload(upstream);
-            errors = local.sql().queryValue(local.timeouts().call(), MANAGED_FILE_ERRORS);
+            errors = local.sqlClient().queryValue(local.timeouts().call(), MANAGED_FILE_ERRORS);
         } catch (PostgresException e) {
             // The parameters may not be the cause, so they are not marked as rejected, and the command is retried.
             rollBack(before, upstream);
@@ -112,7 +112,7 @@ final class ParameterApplier {
      * Validates the parameters with {@code postgres -C}, which parses them like the server but accepts no connections.
      */
     private void validate(Map<String, String> desired) throws PostgresException, InterruptedException {
-        if (!local.data().exists()) {
+        if (!local.dataDirectory().exists()) {
             return;
         }
         List<String> arguments =
@@ -139,7 +139,7 @@ final class ParameterApplier {
         ManagedSettings settings = observed.inRecovery()
                 ? local.standbySettings(upstream)
                 : local.primarySettings(Optional.of(observed.synchronousStandbyNames()));
-        local.apply(settings, local.data().areClientsBlocked());
+        local.apply(settings, local.dataDirectory().areClientsBlocked());
     }
 
     /**
@@ -147,10 +147,10 @@ final class ParameterApplier {
      */
     ReloadResponse reload() throws PostgresException, InterruptedException {
         Duration timeout = local.timeouts().call();
-        try (Connection connection = local.sql().borrowConnection(timeout)) {
+        try (Connection connection = local.sqlClient().borrowConnection(timeout)) {
             Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
             PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
-            boolean reloaded = local.poller().until(timeout, () -> LocalServer.hasReloadedSince(before, connection));
+            boolean reloaded = local.poller().pollUntil(timeout, () -> LocalServer.hasReloadedSince(before, connection));
             cached = Optional.empty();
             return reloaded
                     ? new ReloadResponse(
@@ -182,7 +182,7 @@ final class ParameterApplier {
      * Returns the status of the parameters. Queries the server only if it has restarted or its configuration has
      * changed.
      */
-    NodeParameters state(Optional<ServerObservation> observed) throws PostgresException {
+    NodeParameters parameterStatus(Optional<ServerObservation> observed) throws PostgresException {
         StoredParameters stored = local.parameters().load();
         if (observed.isEmpty()) {
             return new NodeParameters(stored.digest(), stored.rejected(), List.of(), Map.of());
@@ -203,7 +203,7 @@ final class ParameterApplier {
     }
 
     private RestartStatus queryRestartStatus(Set<String> managedNames) throws PostgresException {
-        return local.sql()
+        return local.sqlClient()
                 .withConnection(local.timeouts().call(), connection -> queryRestartStatus(connection, managedNames));
     }
 

@@ -19,16 +19,16 @@ final class PidFile {
 
     /** Returns the PID of the postmaster. */
     Optional<Long> pid() {
-        return line(0).filter(pid -> pid.chars().allMatch(Character::isDigit) && !pid.isEmpty())
+        return readLine(0).filter(pid -> pid.chars().allMatch(Character::isDigit) && !pid.isEmpty())
                 .map(Long::parseLong);
     }
 
     /** Returns the postmaster's status, such as {@code ready} or {@code stopping}. */
     Optional<String> status() {
-        return line(STATUS_LINE);
+        return readLine(STATUS_LINE);
     }
 
-    private Optional<String> line(int number) {
+    private Optional<String> readLine(int number) {
         try {
             return Files.exists(file)
                     ? Files.readAllLines(file).stream().skip(number).findFirst().map(String::strip)

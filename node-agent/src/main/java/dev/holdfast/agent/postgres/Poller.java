@@ -49,7 +49,7 @@ public final class Poller {
     }
 
     /** Returns whether the condition was met before the timeout. An interrupt ends the wait. */
-    boolean until(Duration timeout, Condition condition) throws PostgresException, InterruptedException {
+    boolean pollUntil(Duration timeout, Condition condition) throws PostgresException, InterruptedException {
         return find(timeout, () -> condition.isMet() ? Optional.of(true) : Optional.empty())
                 .isPresent();
     }

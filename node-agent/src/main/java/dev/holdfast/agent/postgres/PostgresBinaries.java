@@ -65,7 +65,7 @@ final class PostgresBinaries {
     }
 
     /** Returns the bin directory of the newest version in the standard locations, or empty if there is none. */
-    static Optional<Path> newestInstalled() throws IOException {
+    static Optional<Path> findNewestBinDir() throws IOException {
         NavigableMap<Integer, Path> found = new TreeMap<>();
         for (Path location : STANDARD_LOCATIONS) {
             if (Files.isDirectory(location)) {
@@ -91,7 +91,7 @@ final class PostgresBinaries {
     }
 
     /** Returns the full command that runs the program as an unprivileged user. */
-    List<String> command(String program, List<String> arguments) throws PostgresException {
+    List<String> commandLine(String program, List<String> arguments) throws PostgresException {
         List<String> command = new ArrayList<>(List.of(binDir.resolve(program).toString()));
         command.addAll(arguments);
         return withUserPrefix(command);
@@ -117,13 +117,13 @@ final class PostgresBinaries {
     /** Runs a program to completion and returns its output. On failure, the exception includes the output. */
     String run(String program, List<String> arguments, Map<String, String> environment, Duration timeout)
             throws PostgresException, InterruptedException {
-        return run(command(program, arguments), environment, Optional.empty(), timeout);
+        return run(commandLine(program, arguments), environment, Optional.empty(), timeout);
     }
 
     /** Runs a program that may reject its arguments. Returns its output if it did, or empty on success. */
     Optional<String> runForError(String program, List<String> arguments, Duration timeout)
             throws PostgresException, InterruptedException {
-        List<String> command = command(program, arguments);
+        List<String> command = commandLine(program, arguments);
         ProcessResult result = execute(command, Map.of(), Optional.empty(), timeout);
         if (result.exitCode() >= FIRST_ABNORMAL_EXIT_CODE) {
             throw new PostgresException(command + " failed: " + result.output());

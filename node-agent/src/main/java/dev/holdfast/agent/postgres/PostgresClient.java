@@ -106,13 +106,13 @@ final class PostgresClient implements AutoCloseable {
     }
 
     /** Returns a client that pools a few connections, because each new one costs a process and a handshake. */
-    PostgresClient pooled() {
+    PostgresClient withConnectionPool() {
         BasicDataSource dataSource = new BasicDataSource();
-        dataSource.setUrl(url());
+        dataSource.setUrl(jdbcUrl());
         // Without these, DBCP prints two lines to standard output for each failed connection attempt.
         dataSource.setUsername(username);
         dataSource.setPassword(password);
-        properties(CONNECT_TIMEOUT).forEach((name, value) -> dataSource.addConnectionProperty("" + name, "" + value));
+        connectionProperties(CONNECT_TIMEOUT).forEach((name, value) -> dataSource.addConnectionProperty("" + name, "" + value));
         dataSource.setConnectionInitSqls(List.of(DISABLE_TRANSACTION_TIMEOUT));
         dataSource.setMaxTotal(-1);
         dataSource.setMaxIdle(MAX_IDLE_CONNECTIONS);
@@ -188,12 +188,12 @@ final class PostgresClient implements AutoCloseable {
         try (Statement statement = connection.createStatement()) {
             try (ResultSet row = statement.executeQuery(STANDBYS)) {
                 while (row.next()) {
-                    standbys.add(standby(row));
+                    standbys.add(readStandby(row));
                 }
             }
             try (ResultSet row = statement.executeQuery(OBSERVE)) {
                 row.next();
-                return observation(row, standbys);
+                return readObservation(row, standbys);
             }
         }
     }
@@ -207,7 +207,7 @@ final class PostgresClient implements AutoCloseable {
                 statement.setArray(1, connection.createArrayOf("text", ServerParameters.HOT_STANDBY_LIMITS.toArray()));
                 try (ResultSet row = statement.executeQuery()) {
                     while (row.next()) {
-                        found.put(text(row, "name"), text(row, "setting"));
+                        found.put(readText(row, "name"), readText(row, "setting"));
                     }
                 }
             }
@@ -216,7 +216,7 @@ final class PostgresClient implements AutoCloseable {
     }
 
     /** Returns the history of a timeline that the server knows. */
-    TimelineHistory history(Duration timeout, long timeline) throws PostgresException {
+    TimelineHistory queryTimelineHistory(Duration timeout, long timeline) throws PostgresException {
         if (timeline == TimelineHistory.FIRST) {
             return new TimelineHistory(timeline, List.of());
         }
@@ -227,15 +227,15 @@ final class PostgresClient implements AutoCloseable {
 
     /** Opens a new connection. */
     Connection connect(Duration readTimeout) throws SQLException {
-        return open(url(), properties(readTimeout));
+        return open(jdbcUrl(), connectionProperties(readTimeout));
     }
 
     /** Opens a new connection to the database, which receives all values in the server's text format. */
     Connection connect(String database, Duration readTimeout) throws SQLException {
-        Properties properties = properties(readTimeout);
+        Properties properties = connectionProperties(readTimeout);
         properties.setProperty("prepareThreshold", "0");
         properties.setProperty("binaryTransfer", "false");
-        return open(url(database), properties);
+        return open(jdbcUrl(database), properties);
     }
 
     private static Connection open(String url, Properties properties) throws SQLException {
@@ -249,15 +249,15 @@ final class PostgresClient implements AutoCloseable {
         }
     }
 
-    private String url() {
-        return url(DATABASE);
+    private String jdbcUrl() {
+        return jdbcUrl(DATABASE);
     }
 
-    private String url(String database) {
+    private String jdbcUrl(String database) {
         return "jdbc:postgresql://" + address + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
     }
 
-    private Properties properties(Duration readTimeout) {
+    private Properties connectionProperties(Duration readTimeout) {
         Properties properties = new Properties();
         properties.setProperty("user", username);
         properties.setProperty("password", password);
@@ -277,27 +277,27 @@ final class PostgresClient implements AutoCloseable {
         return properties;
     }
 
-    private static ServerObservation observation(ResultSet row, List<ServerObservation.Standby> standbys)
+    private static ServerObservation readObservation(ResultSet row, List<ServerObservation.Standby> standbys)
             throws SQLException {
         Optional<ServerObservation.Receiver> receiver = row.getBoolean("has_receiver")
                 ? Optional.of(new ServerObservation.Receiver(
-                        text(row, "status"),
-                        text(row, "sender_host"),
+                        readText(row, "status"),
+                        readText(row, "sender_host"),
                         row.getInt("sender_port"),
-                        lsn(row, "latest_end_lsn")))
+                        readLsn(row, "latest_end_lsn")))
                 : Optional.empty();
         return new ServerObservation(
                 row.getBoolean("in_recovery"),
                 row.getLong("timeline"),
-                lsn(row, "written"),
-                lsn(row, "flushed"),
-                lsn(row, "replayed"),
+                readLsn(row, "written"),
+                readLsn(row, "flushed"),
+                readLsn(row, "replayed"),
                 receiver,
-                text(row, "primary_conninfo"),
-                text(row, "synchronous_standby_names"),
-                text(row, "system_identifier"),
+                readText(row, "primary_conninfo"),
+                readText(row, "synchronous_standby_names"),
+                readText(row, "system_identifier"),
                 row.getInt("server_version"),
-                text(row, "started_at"),
+                readText(row, "started_at"),
                 row.getLong("segment_size"),
                 row.getBoolean("end_known"),
                 standbys,
@@ -307,27 +307,27 @@ final class PostgresClient implements AutoCloseable {
     }
 
     private static List<String> splitColumn(ResultSet row, String column) throws SQLException {
-        String text = text(row, column);
+        String text = readText(row, column);
         return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
     }
 
-    private static ServerObservation.Standby standby(ResultSet row) throws SQLException {
+    private static ServerObservation.Standby readStandby(ResultSet row) throws SQLException {
         return new ServerObservation.Standby(
-                text(row, "application_name"),
-                text(row, "state"),
-                text(row, "sync_state"),
-                lsn(row, "sent_lsn"),
-                lsn(row, "write_lsn"),
-                lsn(row, "flush_lsn"),
-                lsn(row, "replay_lsn"),
-                text(row, "reply_time"));
+                readText(row, "application_name"),
+                readText(row, "state"),
+                readText(row, "sync_state"),
+                readLsn(row, "sent_lsn"),
+                readLsn(row, "write_lsn"),
+                readLsn(row, "flush_lsn"),
+                readLsn(row, "replay_lsn"),
+                readText(row, "reply_time"));
     }
 
-    private static Optional<Lsn> lsn(ResultSet row, String column) throws SQLException {
+    private static Optional<Lsn> readLsn(ResultSet row, String column) throws SQLException {
         return Optional.ofNullable(row.getString(column)).map(Lsn::parse);
     }
 
-    private static String text(ResultSet row, String column) throws SQLException {
+    private static String readText(ResultSet row, String column) throws SQLException {
         @Nullable String value = row.getString(column);
         return value == null ? "" : value;
     }

@@ -112,7 +112,7 @@ public final class PostgresEngine {
 
     /** Initializes a new database cluster, and runs it as a primary without synchronous standbys. */
     public ActionResult create() throws PostgresException, InterruptedException {
-        if (!local.data().exists()) {
+        if (!local.dataDirectory().exists()) {
             local.requireNoData();
             binaries.majorVersion();
             swap.discardStaging();
@@ -130,7 +130,7 @@ public final class PostgresEngine {
      *
      * @param syncQuorum the quorum that commits wait for if the server is promoted
      */
-    public ActionResult detach(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
+    public ActionResult detachStandby(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
         standbySetup.detach(syncQuorum);
         return ActionResult.of("detached from its upstream");
     }
@@ -146,7 +146,7 @@ public final class PostgresEngine {
     }
 
     /** Prepares a standby, which keeps streaming, for promotion with this quorum. */
-    public ActionResult prepare(SyncQuorum syncQuorum, Endpoint upstream)
+    public ActionResult preparePromotion(SyncQuorum syncQuorum, Endpoint upstream)
             throws PostgresException, InterruptedException {
         return promoter.prepare(syncQuorum, upstream);
     }
@@ -183,7 +183,7 @@ public final class PostgresEngine {
 
     /** Returns the most recent measurements of diverged WAL that was replaced on this node, oldest first. */
     public List<DivergedWal> divergedWal() throws PostgresException {
-        return divergedWal.recent();
+        return divergedWal.recentDivergences();
     }
 
     /** Returns the fencing token of the command that cloned the current data, or empty for original data. */
@@ -234,7 +234,7 @@ public final class PostgresEngine {
 
     /** Returns the ID of the last restart, if the running server was started after that restart began. */
     public Optional<String> lastRestartId() throws PostgresException {
-        return restartTracker.lastCompleted(local.isRunning());
+        return restartTracker.lastCompletedId(local.isRunning());
     }
 
     /**
@@ -242,7 +242,7 @@ public final class PostgresEngine {
      *
      * @param upstream of a standby
      */
-    public ActionResult configure(Map<String, String> parameters, Optional<Endpoint> upstream)
+    public ActionResult applyParameters(Map<String, String> parameters, Optional<Endpoint> upstream)
             throws PostgresException, InterruptedException {
         return parameterApplier.configure(parameters, upstream);
     }
@@ -252,8 +252,8 @@ public final class PostgresEngine {
     }
 
     /** Returns the status of the declared parameters. The observation is empty if the server does not respond. */
-    public NodeParameters parameters(Optional<ServerObservation> observed) throws PostgresException {
-        return parameterApplier.state(observed);
+    public NodeParameters parameterStatus(Optional<ServerObservation> observed) throws PostgresException {
+        return parameterApplier.parameterStatus(observed);
     }
 
     /** Drops the replication slots of former standbys, and disconnects any client that uses them. */
@@ -265,9 +265,9 @@ public final class PostgresEngine {
     /** Returns whether no server process is running, and the next start is as a standby without an upstream. */
     public boolean isFenced() throws PostgresException {
         return !local.hasProcesses()
-                && (!local.data().exists()
-                        || (local.data().hasStandbySignal()
-                                && local.data().hasSettings(local.standbySettings(Optional.empty()))));
+                && (!local.dataDirectory().exists()
+                        || (local.dataDirectory().hasStandbySignal()
+                                && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()))));
     }
 
     /** Starts the server as a standby of the upstream, if any. Does not wait until it streams. */
@@ -293,24 +293,24 @@ public final class PostgresEngine {
     public void probeStorage() throws IOException {
         // A stopped server's directory may be in the middle of a copy or rewind.
         if (local.isRunning()) {
-            local.data().probeStorage();
+            local.dataDirectory().probeStorage();
         }
     }
 
     /** Returns the most recent drift, oldest first. */
-    public List<Drift> drift() {
-        return local.drift().recent();
+    public List<Drift> recentDrifts() {
+        return local.driftLog().recentDrifts();
     }
 
     /** Returns whether {@code postgresql.auto.conf} overrides a setting that failover depends on. */
     public boolean hasSettingOverrides() throws PostgresException {
-        return !new SettingOverrides(local.data()).find().isEmpty();
+        return !new SettingOverrides(local.dataDirectory()).find().isEmpty();
     }
 
     /** Removes those overrides and reloads the running server. */
     public void removeSettingOverrides() throws PostgresException {
-        local.removeOverrides(local.data());
-        local.sql().queryValue(settings.timeouts().call(), "SELECT pg_reload_conf()");
+        local.removeOverrides(local.dataDirectory());
+        local.sqlClient().queryValue(settings.timeouts().call(), "SELECT pg_reload_conf()");
     }
 
     /** Returns a fault that would make the node fail its part in a failover, as of the last {@link #auditServer}. */
@@ -346,7 +346,7 @@ public final class PostgresEngine {
     public boolean isQuorumInEffect(SyncQuorum syncQuorum) throws PostgresException {
         return local.isRunning()
                 && quorumApplier
-                        .effectiveIn(observe())
+                        .effectiveQuorum(observe())
                         .filter(effective -> effective.quorum().equals(syncQuorum))
                         .isPresent();
     }
@@ -355,20 +355,20 @@ public final class PostgresEngine {
      * Returns a primary's effective quorum with the given flush LSNs of its standbys, or empty if the quorum is
      * unknown.
      */
-    public Optional<AgentReport.Sender> sender(ServerObservation observed, Map<NodeId, Lsn> flushed) {
+    public Optional<AgentReport.Sender> senderReport(ServerObservation observed, Map<NodeId, Lsn> flushed) {
         return quorumApplier
-                .effectiveIn(observed)
+                .effectiveQuorum(observed)
                 .map(effective -> new AgentReport.Sender(effective.quorum(), effective.since(), flushed));
     }
 
     /** Writes a row with this fencing token, waits for the synchronous standbys, and reads the row back. */
-    public ActionResult verify(FencingToken token) throws PostgresException {
-        WriteVerifier.verify(local.sql(), settings.timeouts().call(), token);
+    public ActionResult verifyWrite(FencingToken token) throws PostgresException {
+        WriteVerifier.verify(local.sqlClient(), settings.timeouts().call(), token);
         return ActionResult.of("the test write was acknowledged and read back");
     }
 
     public boolean hasLedgerRow(FencingToken token) throws PostgresException {
-        return local.sql()
+        return local.sqlClient()
                 .withConnection(settings.timeouts().call(), connection -> WriteVerifier.rowExists(connection, token));
     }
 
@@ -409,7 +409,7 @@ public final class PostgresEngine {
     }
 
     public boolean areClientsBlocked() throws PostgresException {
-        return local.data().exists() && local.data().areClientsBlocked();
+        return local.dataDirectory().exists() && local.dataDirectory().areClientsBlocked();
     }
 
     /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
@@ -420,7 +420,7 @@ public final class PostgresEngine {
     /** Starts a stopped standby: directly, or like {@link #follow} if it may have diverged. */
     public ActionResult restoreStandby(Optional<Endpoint> upstream, FencingToken token)
             throws PostgresException, InterruptedException {
-        boolean canStartDirectly = !local.unusableData().isSet() && local.data().exists() && !local.hasPrimaryData();
+        boolean canStartDirectly = !local.unusableDataMarker().isSet() && local.dataDirectory().exists() && !local.hasPrimaryData();
         return canStartDirectly || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), token);
     }
 
@@ -444,23 +444,23 @@ public final class PostgresEngine {
     }
 
     public boolean hasData() {
-        return local.data().exists();
+        return local.dataDirectory().exists();
     }
 
     /** Returns whether the data directory contains {@code standby.signal}. */
     public boolean isMarkedAsStandby() {
-        return local.data().hasStandbySignal();
+        return local.dataDirectory().hasStandbySignal();
     }
 
     /** Returns whether the server is running as a primary, or was one when it last ran. */
     public boolean hasPrimaryData() throws PostgresException {
-        return local.data().exists() && local.hasPrimaryData();
+        return local.dataDirectory().exists() && local.hasPrimaryData();
     }
 
     /** Returns the system identifier, even if the server is stopped. Empty if there is no data directory. */
     public Optional<String> systemIdentifier() throws PostgresException {
-        return local.data().exists()
-                ? Optional.of(local.data().readControlFile().systemIdentifier())
+        return local.dataDirectory().exists()
+                ? Optional.of(local.dataDirectory().readControlFile().systemIdentifier())
                 : Optional.empty();
     }
 
@@ -476,21 +476,21 @@ public final class PostgresEngine {
 
     /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */
     public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
-        if (local.isRunning() || !local.data().exists()) {
+        if (local.isRunning() || !local.dataDirectory().exists()) {
             return Optional.empty();
         }
-        ControlFile control = local.data().readControlFile();
+        ControlFile control = local.dataDirectory().readControlFile();
         if (control.state() != ControlFile.State.SHUT_DOWN) {
             return Optional.empty();
         }
-        return local.wal()
+        return local.walDirectory()
                 .endOfRecord(control.timeline(), control.checkpoint())
                 .map(end -> new WalPosition(Math.toIntExact(control.timeline()), end));
     }
 
     /** Returns where the timeline started: zero for the first timeline, and empty if it is unknown. */
-    public Optional<Lsn> forkedAt(long timeline) throws PostgresException {
-        return local.wal().forkedAt(timeline);
+    public Optional<Lsn> forkLsn(long timeline) throws PostgresException {
+        return local.walDirectory().forkLsn(timeline);
     }
 
     /**
@@ -521,7 +521,7 @@ public final class PostgresEngine {
     public void deleteReplaced(Duration retention, int copies) throws PostgresException {
         swap.finishDeleting();
         // List them first, so that a directory that is replaced after this point is never included.
-        List<Path> expired = swap.expired(retention, copies, now());
+        List<Path> expired = swap.expiredDirectories(retention, copies, now());
         if (expired.isEmpty() || !local.isRunning()) {
             return;
         }
@@ -544,7 +544,7 @@ public final class PostgresEngine {
 
     /** Returns which leftover WAL cannot be archived and why, or empty if there is no error. */
     public Optional<String> archivingError() {
-        return walArchiver.error();
+        return walArchiver.lastError();
     }
 
     /** Rotates the server log, so that it does not grow without limit. */
@@ -590,7 +590,7 @@ public final class PostgresEngine {
 
     private static Optional<Path> findInstalledBinDir() {
         try {
-            return PostgresBinaries.newestInstalled();
+            return PostgresBinaries.findNewestBinDir();
         } catch (IOException e) {
             return Optional.empty();
         }

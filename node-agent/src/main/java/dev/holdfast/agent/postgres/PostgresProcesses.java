@@ -59,7 +59,7 @@ final class PostgresProcesses {
     }
 
     /** Returns the archiver, identified by its process title, or empty if there is none. */
-    static Optional<ProcessHandle> archiver(Path data) {
+    static Optional<ProcessHandle> findArchiver(Path data) {
         return findByTitle(ARCHIVER_TITLE, data);
     }
 

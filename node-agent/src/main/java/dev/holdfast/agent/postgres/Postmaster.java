@@ -85,7 +85,7 @@ final class Postmaster {
         if (isRunning()) {
             return;
         }
-        if (!poller.until(
+        if (!poller.pollUntil(
                 IMMEDIATE_TIMEOUT, () -> PostgresProcesses.list(settings.data()).isEmpty())) {
             // After a crash, the archiver remains until its command finishes, and prevents a new server from starting.
             killRemainingProcesses();
@@ -97,7 +97,7 @@ final class Postmaster {
                 .ifPresent(directory ->
                         arguments.addAll(List.of("-c", "config_file=" + directory.resolve("postgresql.conf"))));
         List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(binaries.command("postgres", arguments));
+        command.addAll(binaries.commandLine("postgres", arguments));
         try {
             Process process = PostgresBinaries.processBuilder(command)
                     .redirectErrorStream(true)
@@ -215,10 +215,10 @@ final class Postmaster {
      * or two.
      */
     void pauseArchiver(Duration timeout) throws PostgresException, InterruptedException {
-        Optional<ProcessHandle> archiver = PostgresProcesses.archiver(settings.data());
+        Optional<ProcessHandle> archiver = PostgresProcesses.findArchiver(settings.data());
         if (archiver.isPresent()
                 && archiver.get().destroy()
-                && !poller.until(
+                && !poller.pollUntil(
                         timeout, () -> archiver.get().children().findAny().isEmpty())) {
             log.debug(
                     "The archiver (PID {}) is still archiving a file",
@@ -246,7 +246,7 @@ final class Postmaster {
             awaitExit(
                     postmaster.get(), timeout.compareTo(EXIT_NOTIFICATION_WAIT) < 0 ? timeout : EXIT_NOTIFICATION_WAIT);
         }
-        return poller.until(
+        return poller.pollUntil(
                 timeout.minusNanos(poller.now() - startedAt),
                 () -> !isRunning() && PostgresProcesses.list(settings.data()).isEmpty());
     }

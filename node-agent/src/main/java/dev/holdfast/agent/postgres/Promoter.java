@@ -28,7 +28,7 @@ final class Promoter {
 
     /** Starts a newly initialized server without synchronous standbys. */
     void startNewPrimary() throws PostgresException, InterruptedException {
-        local.data().removeStandbySignal();
+        local.dataDirectory().removeStandbySignal();
         local.configure(local.primarySettings(Optional.of(ManagedSettings.formatAny(SyncQuorum.NONE))), false);
         local.start();
         quorumApplier.recordInitialQuorum(SyncQuorum.NONE, local.observe());
@@ -62,7 +62,7 @@ final class Promoter {
                 local.apply(settings, false);
             }
             quorumApplier.invalidate();
-            local.sql().queryValue(local.timeouts().call(), "SELECT pg_promote(false)");
+            local.sqlClient().queryValue(local.timeouts().call(), "SELECT pg_promote(false)");
             // No reload is needed: the quorum is already in effect, and the other settings matter only for a standby.
             local.configure(settings, false);
             ServerObservation started = ReplayWait.find(
@@ -74,7 +74,7 @@ final class Promoter {
             onPromotion.run();
             quorumApplier.recordInitialQuorum(quorum, started);
             quorumApplier.createSlotsLater(quorum);
-        } else if (quorumApplier.effectiveIn(before).isEmpty()) {
+        } else if (quorumApplier.effectiveQuorum(before).isEmpty()) {
             // An earlier promotion completed unobserved.
             quorumApplier.apply(quorum);
             quorumApplier.createSlots(quorum);
@@ -116,7 +116,7 @@ final class Promoter {
                 requireWalUpTo(minimumPosition.get());
             }
             local.configure(local.primarySettings(names), hasQuorum);
-            local.data().removeStandbySignal();
+            local.dataDirectory().removeStandbySignal();
             local.start();
             ServerObservation started = local.awaitObservation();
             if (!started.inRecovery()) {
@@ -129,14 +129,14 @@ final class Promoter {
         }
         if (!isConfiguredAsPrimary(quorum)) {
             // Do this before any wait: with a standby's settings on disk, the next reload would block all commits.
-            local.data().removeStandbySignal();
-            local.configure(local.primarySettings(names), local.data().areClientsBlocked());
+            local.dataDirectory().removeStandbySignal();
+            local.configure(local.primarySettings(names), local.dataDirectory().areClientsBlocked());
         }
         if (hasQuorum) {
             Lsn walEnd = current.written().orElseThrow();
             SyncQuorum standbys = quorum.orElseThrow();
             if (!local.poller()
-                    .until(local.timeouts().stream(), () -> local.observe().isFlushedByQuorum(standbys, walEnd))) {
+                    .pollUntil(local.timeouts().stream(), () -> local.observe().isFlushedByQuorum(standbys, walEnd))) {
                 throw new PostgresException("Clients remain blocked: fewer than " + standbys.required()
                         + " synchronous standbys have flushed WAL up to " + walEnd);
             }
@@ -146,11 +146,11 @@ final class Promoter {
     }
 
     private void requireWalUpTo(WalPosition position) throws PostgresException {
-        if (!local.wal().reaches(local.data().readControlFile().checkpoint(), position)) {
+        if (!local.walDirectory().reaches(local.dataDirectory().readControlFile().checkpoint(), position)) {
             String problem = "The data directory was rolled back: its WAL ends before LSN " + position
                     + ", which a standby has flushed. The server is not started as the primary";
             // The quorum counts on the former primary to hold every acknowledged write.
-            local.drift().record(problem, true);
+            local.driftLog().record(problem, true);
             throw new PostgresException(problem);
         }
     }
@@ -165,8 +165,8 @@ final class Promoter {
      * Returns whether the files on disk are those of a primary. A canceled shutdown may have left those of a standby.
      */
     boolean isConfiguredAsPrimary(Optional<SyncQuorum> quorum) throws PostgresException {
-        return !local.data().hasStandbySignal()
-                && local.data().hasSettings(local.primarySettings(quorum.map(ManagedSettings::formatAny)));
+        return !local.dataDirectory().hasStandbySignal()
+                && local.dataDirectory().hasSettings(local.primarySettings(quorum.map(ManagedSettings::formatAny)));
     }
 
     /** Applies the quorum, and returns when no commit can be acknowledged by fewer standbys. */
@@ -185,7 +185,7 @@ final class Promoter {
      */
     void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
         local.apply(local.primarySettings(quorum.map(ManagedSettings::formatAny)), true);
-        local.sql().queryValue(local.timeouts().call(), """
+        local.sqlClient().queryValue(local.timeouts().call(), """
                 SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
                 WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()
                     AND NOT (usename = current_user AND application_name = ?)""", PostgresClient.APPLICATION_NAME);
@@ -201,7 +201,7 @@ final class Promoter {
             throw new PostgresException("The server is a standby");
         }
         for (String name : names) {
-            boolean dropped = local.poller().until(local.timeouts().call(), () -> dropSlot(name));
+            boolean dropped = local.poller().pollUntil(local.timeouts().call(), () -> dropSlot(name));
             if (!dropped) {
                 throw new PostgresException("Cannot drop replication slot " + name + ", because it is still in use");
             }
@@ -209,7 +209,7 @@ final class Promoter {
     }
 
     private boolean dropSlot(String name) throws PostgresException {
-        return local.sql().withConnection(local.timeouts().call(), connection -> {
+        return local.sqlClient().withConnection(local.timeouts().call(), connection -> {
             PostgresClient.queryValue(
                     connection,
                     "SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots"

@@ -45,15 +45,15 @@ final class ReplayWait {
         return local.poller().find(timeout, () -> {
             Optional<T> found = search.find();
             if (found.isEmpty() && local.poller().now() - start >= GRACE_PERIOD.toNanos()) {
-                local.sql()
+                local.sqlClient()
                         .queryValue(
                                 local.timeouts().call(),
                                 TERMINATE_CONFLICTING_SESSIONS,
                                 PostgresClient.APPLICATION_NAME)
                         .ifPresent(pids -> log.warn("Terminated sessions that blocked WAL replay: PID {}", pids));
-                local.sql()
+                local.sqlClient()
                         .queryValue(local.timeouts().call(), RESUME_PAUSED_REPLAY)
-                        .ifPresent(_ -> local.drift()
+                        .ifPresent(_ -> local.driftLog()
                                 .record(
                                         "WAL replay was paused. The agent resumed it to change the node's upstream",
                                         false));
@@ -63,7 +63,7 @@ final class ReplayWait {
     }
 
     /** Returns whether the condition held before the timeout. */
-    static boolean until(LocalServer local, Duration timeout, Poller.Condition condition)
+    static boolean pollUntil(LocalServer local, Duration timeout, Poller.Condition condition)
             throws PostgresException, InterruptedException {
         return find(local, timeout, () -> condition.isMet() ? Optional.of(true) : Optional.empty())
                 .isPresent();

@@ -21,7 +21,7 @@ public record ReplicationTls(String mode, Optional<String> rootCertificate) {
     String libpqOptions() {
         return " sslmode=" + mode
                 + rootCertificate
-                        .map(path -> " sslrootcert=" + LibpqQuoting.quoted(path))
+                        .map(path -> " sslrootcert=" + LibpqQuoting.quote(path))
                         .orElse("");
     }
 }

@@ -27,7 +27,7 @@ final class RestartTracker {
     private record RestartRecord(String id, String stoppedRunId) {}
 
     /** Returns the ID of the last restart, if the server is running and was started after that restart began. */
-    Optional<String> lastCompleted(boolean running) throws PostgresException {
+    Optional<String> lastCompletedId(boolean running) throws PostgresException {
         if (!running) {
             return Optional.empty();
         }

@@ -21,7 +21,7 @@ public final class ServerMonitor implements AutoCloseable {
         try {
             Connection open = connection;
             if (open == null) {
-                open = local.sql().connect(timeout);
+                open = local.sqlClient().connect(timeout);
                 connection = open;
             }
             return local.withWalEnd(PostgresClient.observe(open));

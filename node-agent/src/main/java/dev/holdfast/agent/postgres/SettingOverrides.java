@@ -52,8 +52,8 @@ final class SettingOverrides {
     List<String> find() throws PostgresException {
         try {
             Set<String> managed = managedNames();
-            return lines(data.path().resolve(FILE)).stream()
-                    .map(SettingOverrides::name)
+            return readLines(data.path().resolve(FILE)).stream()
+                    .map(SettingOverrides::parseSettingName)
                     .filter(managed::contains)
                     .distinct()
                     .toList();
@@ -66,11 +66,11 @@ final class SettingOverrides {
     void remove(List<String> names) throws PostgresException {
         Path file = data.path().resolve(FILE);
         try {
-            String remaining = lines(file).stream()
-                    .filter(line -> !names.contains(name(line)))
+            String remaining = readLines(file).stream()
+                    .filter(line -> !names.contains(parseSettingName(line)))
                     .map(line -> line + "\n")
                     .collect(Collectors.joining());
-            DurableFile.edit(file, remaining.getBytes(StandardCharsets.ISO_8859_1));
+            DurableFile.replaceContent(file, remaining.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             throw new PostgresException("Cannot remove " + names + " from " + file + ": " + e, e);
         }
@@ -78,8 +78,8 @@ final class SettingOverrides {
 
     /** A setting is the user's until the agent has written it, as in a server that is being adopted. */
     private Set<String> managedNames() throws IOException {
-        Set<String> managed = lines(data.managedSettingsFile()).stream()
-                .map(SettingOverrides::name)
+        Set<String> managed = readLines(data.managedSettingsFile()).stream()
+                .map(SettingOverrides::parseSettingName)
                 .filter(PROTECTED::contains)
                 // A restored backup needs the archive to become consistent.
                 .filter(name -> !(name.equals(RESTORE_COMMAND) && data.hasBackupLabel()))
@@ -91,12 +91,12 @@ final class SettingOverrides {
     }
 
     /** Maps each byte to one character, which preserves values in any encoding. */
-    private static List<String> lines(Path file) throws IOException {
+    private static List<String> readLines(Path file) throws IOException {
         return Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
     }
 
     /** Names are case-insensitive, and the equals sign is optional. */
-    private static String name(String line) {
+    private static String parseSettingName(String line) {
         return line.strip().split("[\\s=']", 2)[0].toLowerCase(Locale.ROOT);
     }
 }

@@ -24,21 +24,21 @@ final class SlotWalLimit {
      *
      * @param data the data directory, which need not exist yet
      */
-    static String limit(Path data) throws PostgresException {
+    static String computeLimit(Path data) throws PostgresException {
         Path walDirectory = data.resolve("pg_wal");
         Path existing = walDirectory;
         while (Files.notExists(existing) && existing.getParent() != null) {
             existing = existing.getParent();
         }
         try {
-            return limit(Files.getFileStore(existing).getTotalSpace());
+            return computeLimit(Files.getFileStore(existing).getTotalSpace());
         } catch (IOException e) {
             throw new PostgresException("Cannot determine the disk size of " + walDirectory + ": " + e.getMessage(), e);
         }
     }
 
     /** Rounds down to a power of two, so that the value is stable if the reported disk size varies slightly. */
-    static String limit(long diskBytes) {
+    static String computeLimit(long diskBytes) {
         return Long.highestOneBit(Math.max(1, diskBytes / DISK_DIVISOR / GIGABYTE)) + "GB";
     }
 }

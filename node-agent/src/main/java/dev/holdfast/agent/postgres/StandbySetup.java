@@ -50,8 +50,8 @@ final class StandbySetup {
 
     ActionResult follow(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
         swap.recover();
-        DataDirectory data = local.data();
-        if (local.unusableData().isSet()) {
+        DataDirectory data = local.dataDirectory();
+        if (local.unusableDataMarker().isSet()) {
             return reinitialize(upstream, token);
         }
         if (!data.exists()) {
@@ -62,7 +62,7 @@ final class StandbySetup {
         boolean canResumeAsStandby =
                 local.isRunning() || data.readControlFile().state().wasStandby() || data.hasBackupLabel();
         data.createStandbySignal();
-        try (PostgresClient source = local.clientFor(upstream).pooled()) {
+        try (PostgresClient source = local.clientFor(upstream).withConnectionPool()) {
             return follow(upstream, source, canResumeAsStandby, token);
         }
     }
@@ -70,7 +70,7 @@ final class StandbySetup {
     private ActionResult follow(
             Endpoint upstream, PostgresClient source, boolean canResumeAsStandby, FencingToken token)
             throws PostgresException, InterruptedException {
-        DataDirectory data = local.data();
+        DataDirectory data = local.dataDirectory();
         // Query this server before the upstream: while both are streaming, the one that is queried later appears to be
         // ahead.
         Optional<ServerObservation> localState =
@@ -141,7 +141,7 @@ final class StandbySetup {
         local.apply(settings.withRestoreCommand(command.get()), false);
         try {
             boolean streaming = local.poller()
-                    .until(local.timeouts().copy(), () -> awaitRestoreProgress(upstream, source, primary));
+                    .pollUntil(local.timeouts().copy(), () -> awaitRestoreProgress(upstream, source, primary));
             if (!streaming) {
                 throw new PostgresException("Timed out restoring WAL from the archive");
             }
@@ -168,7 +168,7 @@ final class StandbySetup {
     private boolean awaitRestoreProgress(Endpoint upstream, PostgresClient source, ServerObservation primary)
             throws PostgresException, InterruptedException {
         Lsn before = local.observe().replayed().orElse(Lsn.ZERO);
-        boolean progressed = local.poller().until(local.timeouts().stream(), () -> {
+        boolean progressed = local.poller().pollUntil(local.timeouts().stream(), () -> {
             ServerObservation current = local.observe();
             return current.replayed().orElse(Lsn.ZERO).compareTo(before) > 0
                     || canKeepStreaming(current, upstream, source, primary);
@@ -192,11 +192,11 @@ final class StandbySetup {
 
     /** Clones the upstream and streams from it. The old data is retained next to the data directory. */
     ActionResult reinitialize(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
-        if (local.unusableData().isSet()) {
+        if (local.unusableDataMarker().isSet()) {
             inPlace.killOrphan();
         }
         stopPrimary();
-        try (PostgresClient source = local.clientFor(upstream).pooled()) {
+        try (PostgresClient source = local.clientFor(upstream).withConnectionPool()) {
             ServerObservation primary = awaitPrimary(source);
             local.createSlot(source, SlotName.of(local.settings().node()));
             divergedWal.measure(source, primary, token);
@@ -264,7 +264,7 @@ final class StandbySetup {
             throw new PostgresException("Timed out waiting for the WAL receiver to stop");
         }
         // After a restart the receive LSN is unknown, so the end of WAL is known only after replay.
-        if (!ReplayWait.until(
+        if (!ReplayWait.pollUntil(
                 local, local.timeouts().start(), () -> local.observe().endKnown())) {
             throw new PostgresException("Timed out replaying the local WAL");
         }
@@ -274,7 +274,7 @@ final class StandbySetup {
         return observed.inRecovery()
                 && observed.receiver().isEmpty()
                 && observed.endKnown()
-                && local.data().hasStandbySignal()
+                && local.dataDirectory().hasStandbySignal()
                 && local.isApplied(
                         local.standbySettings(Optional.empty()).withStandbyNames(observed.synchronousStandbyNames()),
                         observed);
@@ -283,7 +283,7 @@ final class StandbySetup {
     boolean isFollowing(Endpoint upstream, ServerObservation observed) throws PostgresException {
         return observed.inRecovery()
                 && observed.isStreamingFrom(upstream)
-                && local.data().hasStandbySignal()
+                && local.dataDirectory().hasStandbySignal()
                 && local.isApplied(local.standbySettings(Optional.of(upstream)), observed);
     }
 
@@ -292,7 +292,7 @@ final class StandbySetup {
      * already stopping.
      */
     private void stopPrimary() throws PostgresException, InterruptedException {
-        DataDirectory data = local.data();
+        DataDirectory data = local.dataDirectory();
         boolean mayBePrimary = local.isStopping()
                 || (local.isRunning()
                         && (!data.hasStandbySignal()
@@ -306,7 +306,7 @@ final class StandbySetup {
 
     private boolean stopReceiver() throws PostgresException, InterruptedException {
         List<Boolean> idleChecks = new ArrayList<>();
-        return ReplayWait.until(local, local.timeouts().stream(), () -> {
+        return ReplayWait.pollUntil(local, local.timeouts().stream(), () -> {
             boolean none = ensureNoReceiver();
             if (!none) {
                 idleChecks.clear();
@@ -320,7 +320,7 @@ final class StandbySetup {
      * only as a process.
      */
     private boolean ensureNoReceiver() throws PostgresException {
-        return local.sql().queryValue(local.timeouts().call(), """
+        return local.sqlClient().queryValue(local.timeouts().call(), """
                         SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'walreceiver'
                         UNION ALL SELECT false FROM pg_stat_wal_receiver""").isEmpty();
     }
@@ -355,14 +355,14 @@ final class StandbySetup {
     /** {@code pg_rewind} has replaced the configuration files with the primary's. */
     private ActionResult startRewound(Endpoint upstream, Path saved, Optional<FencingToken> clonedBy)
             throws PostgresException, InterruptedException {
-        DataDirectory data = local.data();
+        DataDirectory data = local.dataDirectory();
         data.createStandbySignal();
         data.copyUserConfigurationFrom(saved);
         data.markCloned(local.settings().node(), clonedBy);
         local.configure(local.standbySettings(Optional.of(upstream)), false);
         String method = "rewound in place to " + upstream;
         divergedWal.recordRetained(Optional.of(saved), method);
-        local.unusableData().clear();
+        local.unusableDataMarker().clear();
         local.start();
         awaitStreaming(upstream);
         return new ActionResult(method + "; the diverged WAL is in " + saved, Optional.of(saved));
@@ -379,17 +379,17 @@ final class StandbySetup {
         DataDirectory staging = new DataDirectory(
                 swap.stagingDirectory(), settings.configuration().orElse(swap.stagingDirectory()));
         // An unfinished rewind may have replaced the node's own files with the primary's.
-        Optional<Path> saved = local.unusableData().saved();
-        if (local.data().exists()) {
+        Optional<Path> saved = local.unusableDataMarker().savedDirectory();
+        if (local.dataDirectory().exists()) {
             staging.copyUserConfigurationFrom(saved.orElse(settings.data()));
         }
         staging.createStandbySignal();
         staging.markCloned(settings.node(), clonedBy);
         local.configure(staging, local.standbySettings(Optional.of(upstream)), false);
         local.stop();
-        copier.preserveWalLink(local.unusableData());
+        copier.preserveWalLink(local.unusableDataMarker());
         Optional<Path> retained = swap.swapIn(clock.instant());
-        local.unusableData().clear();
+        local.unusableDataMarker().clear();
         divergedWal.recordRetained(saved.or(() -> retained), method);
         local.start();
         awaitStreaming(upstream);
@@ -406,7 +406,7 @@ final class StandbySetup {
             throws PostgresException, InterruptedException {
         List<PostgresException> failures = new ArrayList<>();
         List<ServerObservation> observed = new ArrayList<>();
-        boolean found = local.poller().until(local.timeouts().stream(), () -> {
+        boolean found = local.poller().pollUntil(local.timeouts().stream(), () -> {
             try {
                 observed.add(source.observe(local.timeouts().call()));
                 return suitable.test(observed.getLast());
@@ -423,13 +423,13 @@ final class StandbySetup {
 
     private void awaitStreaming(Endpoint upstream) throws PostgresException, InterruptedException {
 
-        if (!ReplayWait.until(
+        if (!ReplayWait.pollUntil(
                 local, local.timeouts().stream(), () -> local.awaitObservation().isStreamingFrom(upstream))) {
             throw new PostgresException(
                     "The standby is not streaming from " + upstream + ". Check the server log; if the"
                             + " upstream has removed WAL that the standby needs, reinitialize the standby");
         }
-        local.sql().queryValue(local.timeouts().call(), """
+        local.sqlClient().queryValue(local.timeouts().call(), """
                 SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots
                 WHERE slot_type = 'physical' AND NOT active AND starts_with(slot_name, ?)""", SlotName.PREFIX);
         LogicalSlots.dropOrphans(local);
@@ -448,7 +448,7 @@ final class StandbySetup {
      * runs.
      */
     private boolean mayHaveDiverged(PostgresClient source, ServerObservation primary) throws PostgresException {
-        ControlFile control = local.data().readControlFile();
+        ControlFile control = local.dataDirectory().readControlFile();
         return control.state() == ControlFile.State.SHUT_DOWN
                 ? checkDivergence(
                         source, primary, new WalDivergence.Local(control.timeline(), control.checkpoint(), true))
@@ -457,7 +457,7 @@ final class StandbySetup {
 
     private boolean checkDivergence(PostgresClient source, ServerObservation primary, WalDivergence.Local localState)
             throws PostgresException {
-        TimelineHistory history = source.history(local.timeouts().call(), primary.timeline());
+        TimelineHistory history = source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
         // Query the upstream again, because WAL that was just received may be ahead of the earlier observation.
         Lsn end = source.observe(local.timeouts().call()).written().orElseThrow();
         boolean diverged = WalDivergence.compare(localState, new WalDivergence.Upstream(history, end))
@@ -467,7 +467,7 @@ final class StandbySetup {
             String problem = "This node is ahead of the primary on timeline " + localState.timeline() + ", at LSN "
                     + localState.end()
                     + ", so the primary may have been rolled back. Fail over, or reinitialize this node to discard its data";
-            local.drift().record(problem, false);
+            local.driftLog().record(problem, false);
             throw new PostgresException(problem);
         }
         return diverged;

@@ -63,7 +63,7 @@ final class SyncQuorumApplier {
     record EffectiveQuorum(SyncQuorum quorum, Lsn since, String serverStartedAt) {}
 
     /** Returns the effective quorum, or empty if the server has restarted or its setting was changed externally. */
-    Optional<EffectiveQuorum> effectiveIn(ServerObservation observed) {
+    Optional<EffectiveQuorum> effectiveQuorum(ServerObservation observed) {
         return effective.filter(known -> !observed.inRecovery()
                 && known.serverStartedAt().equals(observed.startedAt())
                 && observed.synchronousStandbyNames().equals(ManagedSettings.formatAny(known.quorum())));
@@ -85,7 +85,7 @@ final class SyncQuorumApplier {
     void apply(SyncQuorum desired) throws PostgresException, InterruptedException {
         ServerObservation before = local.observe();
         String names = ManagedSettings.formatAny(desired);
-        Optional<EffectiveQuorum> known = effectiveIn(before);
+        Optional<EffectiveQuorum> known = effectiveQuorum(before);
         recordDrift(before);
         if (known.filter(now -> ManagedSettings.formatAny(now.quorum()).equals(names))
                 .isPresent()) {
@@ -126,7 +126,7 @@ final class SyncQuorumApplier {
                 .filter(known -> known.serverStartedAt().equals(observed.startedAt()))
                 .map(known -> ManagedSettings.formatAny(known.quorum()))
                 .filter(expected -> !expected.equals(actual) && !actual.equals(ManagedSettings.UNSATISFIABLE_QUORUM))
-                .ifPresent(expected -> local.drift()
+                .ifPresent(expected -> local.driftLog()
                         .record(
                                 "synchronous_standby_names was changed from '" + expected + "' to '" + actual + "'",
                                 true));
@@ -158,7 +158,7 @@ final class SyncQuorumApplier {
     }
 
     private void writeStandbyNames(String names) throws PostgresException, InterruptedException {
-        local.apply(local.primarySettings(Optional.of(names)), local.data().areClientsBlocked());
+        local.apply(local.primarySettings(Optional.of(names)), local.dataDirectory().areClientsBlocked());
     }
 
     /** Waits for all senders to load the settings. A sender that does not is terminated, and its standby reconnects. */
@@ -168,7 +168,7 @@ final class SyncQuorumApplier {
             return;
         }
         log.warn("Terminating WAL senders that have not loaded the new synchronous_standby_names");
-        local.sql().queryValue(local.timeouts().call(), "SELECT count(pg_terminate_backend(pid))" + outdatedSenders);
+        local.sqlClient().queryValue(local.timeouts().call(), "SELECT count(pg_terminate_backend(pid))" + outdatedSenders);
         if (!awaitNoRows("SELECT pid" + outdatedSenders)) {
             throw new PostgresException("A WAL sender has not loaded the new synchronous_standby_names");
         }
@@ -176,9 +176,9 @@ final class SyncQuorumApplier {
 
     private boolean awaitNoRows(String query) throws PostgresException, InterruptedException {
         return local.poller()
-                .until(
+                .pollUntil(
                         local.timeouts().call(),
-                        () -> local.sql()
+                        () -> local.sqlClient()
                                 .queryValue(local.timeouts().call(), query)
                                 .isEmpty());
     }
@@ -186,16 +186,16 @@ final class SyncQuorumApplier {
     /** Commits repeatedly until one commit is observed to wait for standbys. From then on, all commits wait. */
     private void awaitCommitsBlocking() throws PostgresException, InterruptedException {
         boolean blocked = false;
-        try (Connection canary = local.sql().connect(local.timeouts().stream());
+        try (Connection canary = local.sqlClient().connect(local.timeouts().stream());
                 Statement statement = canary.createStatement()) {
             statement.execute("SET synchronous_commit = on");
             String pid =
                     PostgresClient.queryValue(canary, "SELECT pg_backend_pid()").orElseThrow();
             CanaryCommit commit = new CanaryCommit(statement);
             try {
-                blocked = local.poller().until(local.timeouts().call(), () -> {
+                blocked = local.poller().pollUntil(local.timeouts().call(), () -> {
                     commit.startIfIdle(executor);
-                    return local.sql()
+                    return local.sqlClient()
                             .queryValue(
                                     local.timeouts().call(),
                                     "SELECT 1 FROM pg_stat_activity WHERE pid = ?::int AND wait_event = 'SyncRep'",
@@ -204,7 +204,7 @@ final class SyncQuorumApplier {
                 });
             } finally {
                 // Terminate the session, because a canceled wait would look like an acknowledged commit.
-                local.sql().queryValue(local.timeouts().call(), "SELECT pg_terminate_backend(?::int)", pid);
+                local.sqlClient().queryValue(local.timeouts().call(), "SELECT pg_terminate_backend(?::int)", pid);
             }
         } catch (SQLException e) {
             // After the commit was observed to wait, an error from the terminated session is expected.
@@ -256,7 +256,7 @@ final class SyncQuorumApplier {
             try {
                 local.poller().sleep(SLOT_CREATION_DELAY);
                 // Only on a primary: slots on a standby would retain WAL needlessly.
-                if (effectiveIn(local.observe()).isPresent()) {
+                if (effectiveQuorum(local.observe()).isPresent()) {
                     createSlots(quorum);
                 }
             } catch (PostgresException e) {
@@ -270,7 +270,7 @@ final class SyncQuorumApplier {
     /** Creates the standbys' replication slots, which retain the WAL that they need from now on. */
     void createSlots(SyncQuorum quorum) throws PostgresException {
         for (NodeId standby : quorum.standbys()) {
-            local.createSlot(local.sql(), SlotName.of(standby));
+            local.createSlot(local.sqlClient(), SlotName.of(standby));
         }
     }
 }

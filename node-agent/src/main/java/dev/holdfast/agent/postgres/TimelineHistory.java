@@ -75,7 +75,7 @@ record TimelineHistory(long timeline, List<Fork> forks) {
     }
 
     /** Returns the LSN at which this timeline forked from its parent, or empty for the first timeline. */
-    Optional<Lsn> forkedAt() {
+    Optional<Lsn> forkLsn() {
         return forks.isEmpty() ? Optional.empty() : Optional.of(forks.getLast().switchPoint());
     }
 }

@@ -54,7 +54,7 @@ final class UnusableDataMarker {
         Path link = data.resolve("pg_wal");
         try {
             return isSet()
-                    ? recorded(0)
+                    ? readRecordedPath(0)
                     : Files.isSymbolicLink(link) && Files.isDirectory(link)
                             ? Optional.of(link.toRealPath())
                             : Optional.empty();
@@ -64,11 +64,11 @@ final class UnusableDataMarker {
     }
 
     /** Returns the directory given to {@link #set}; empty if the marker is not set. */
-    Optional<Path> saved() throws PostgresException {
-        return isSet() ? recorded(1) : Optional.empty();
+    Optional<Path> savedDirectory() throws PostgresException {
+        return isSet() ? readRecordedPath(1) : Optional.empty();
     }
 
-    private Optional<Path> recorded(int line) throws PostgresException {
+    private Optional<Path> readRecordedPath(int line) throws PostgresException {
         try {
             return Files.readAllLines(file).stream()
                     .skip(line)

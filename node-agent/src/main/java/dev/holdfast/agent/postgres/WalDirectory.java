@@ -64,7 +64,7 @@ final class WalDirectory {
     }
 
     /** Returns the timeline's history, or empty if its history file is missing. */
-    Optional<TimelineHistory> history(long timeline) throws PostgresException {
+    Optional<TimelineHistory> readHistory(long timeline) throws PostgresException {
         if (timeline == TimelineHistory.FIRST) {
             return Optional.of(new TimelineHistory(timeline, List.of()));
         }
@@ -112,10 +112,10 @@ final class WalDirectory {
      * Returns where the timeline forked from its parent: zero for the first timeline, and empty if its history file is
      * missing.
      */
-    Optional<Lsn> forkedAt(long timeline) throws PostgresException {
+    Optional<Lsn> forkLsn(long timeline) throws PostgresException {
         return timeline == TimelineHistory.FIRST
                 ? Optional.of(Lsn.ZERO)
-                : history(timeline).flatMap(TimelineHistory::forkedAt);
+                : readHistory(timeline).flatMap(TimelineHistory::forkLsn);
     }
 
     /**

@@ -113,13 +113,13 @@ final class WalReader implements AutoCloseable {
         }
         boolean continues = (page.getShort(PAGE_FLAGS_OFFSET) & CONTINUES_RECORD) != 0;
         long next =
-                headerSize() + (continues ? aligned(Integer.toUnsignedLong(page.getInt(REMAINING_LENGTH_OFFSET))) : 0);
-        while (next <= offset(position)) {
+                headerSize() + (continues ? alignUp(Integer.toUnsignedLong(page.getInt(REMAINING_LENGTH_OFFSET))) : 0);
+        while (next <= offsetInPage(position)) {
             int length = page.getInt(Math.toIntExact(next));
             if (length < RECORD_HEADER_SIZE) {
                 return false;
             }
-            next += aligned(length);
+            next += alignUp(length);
         }
         return true;
     }
@@ -133,7 +133,7 @@ final class WalReader implements AutoCloseable {
         if (segments.isEmpty()) {
             throw new PostgresException("No WAL segments found in " + directory);
         }
-        ByteBuffer header = buffer(LONG_PAGE_HEADER_SIZE);
+        ByteBuffer header = allocateBuffer(LONG_PAGE_HEADER_SIZE);
         try (FileChannel any = FileChannel.open(directory.resolve(segments.getFirst()), StandardOpenOption.READ)) {
             fill(any, header, 0);
             try (WalReader reader = new WalReader(
@@ -170,7 +170,7 @@ final class WalReader implements AutoCloseable {
             }
             transactions += record.get().isCommit() ? 1 : 0;
             previous = Optional.of(record.get().recordStart());
-            end = aligned(record.get().end());
+            end = alignUp(record.get().end());
             if (record.get().isSwitch()) {
                 end = (end + segmentSize - 1) / segmentSize * segmentSize;
             }
@@ -179,7 +179,7 @@ final class WalReader implements AutoCloseable {
 
     /** Returns the first record at or after the position, or empty if it is incomplete. */
     private Optional<WalRecord> nextRecord(long from, Optional<Long> previous) throws IOException {
-        Optional<Long> start = recordStart(aligned(from));
+        Optional<Long> start = recordStart(alignUp(from));
         return start.isPresent() ? readRecord(start.get(), previous) : Optional.empty();
     }
 
@@ -204,7 +204,7 @@ final class WalReader implements AutoCloseable {
         ByteBuffer fields = ByteBuffer.wrap(header).order(ByteOrder.nativeOrder());
         CRC32C checksum = new CRC32C();
         loadPage(start);
-        int length = page.getInt(offset(start));
+        int length = page.getInt(offsetInPage(start));
         if (length < RECORD_HEADER_SIZE) {
             return Optional.empty();
         }
@@ -220,7 +220,7 @@ final class WalReader implements AutoCloseable {
                 }
                 position += headerSize();
             }
-            int offset = offset(position);
+            int offset = offsetInPage(position);
             int chunkLength = Math.min(length - done, page.capacity() - offset);
             int headerBytes = Math.max(0, Math.min(chunkLength, RECORD_HEADER_SIZE - done));
             page.get(offset, header, Math.min(done, RECORD_HEADER_SIZE), headerBytes);
@@ -275,15 +275,15 @@ final class WalReader implements AutoCloseable {
         return (page.getShort(PAGE_FLAGS_OFFSET) & LONG_HEADER) != 0 ? LONG_PAGE_HEADER_SIZE : PAGE_HEADER_SIZE;
     }
 
-    private int offset(long position) {
+    private int offsetInPage(long position) {
         return Math.toIntExact(position % page.capacity());
     }
 
-    private static long aligned(long position) {
+    private static long alignUp(long position) {
         return (position + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 
-    private static ByteBuffer buffer(int size) {
+    private static ByteBuffer allocateBuffer(int size) {
         return ByteBuffer.wrap(new byte[size]).order(ByteOrder.nativeOrder());
     }
 

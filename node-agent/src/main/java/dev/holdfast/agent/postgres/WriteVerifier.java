@@ -39,7 +39,7 @@ final class WriteVerifier {
         try (Connection connection = postgresClient.connect(ACK_TIMEOUT)) {
             backendPid = PostgresClient.queryValue(connection, "SELECT pg_backend_pid()")
                     .orElseThrow();
-            prepare(connection);
+            prepareTable(connection);
             try (PreparedStatement statement = connection.prepareStatement(UPSERT_ROW)) {
                 statement.setLong(1, token.epoch());
                 statement.setLong(2, token.step());
@@ -53,7 +53,7 @@ final class WriteVerifier {
                 throw new PostgresException("Cannot read back the test write");
             }
         } catch (SQLException e) {
-            terminate(postgresClient, callTimeout, backendPid);
+            terminateBackend(postgresClient, callTimeout, backendPid);
             throw new PostgresException(
                     "The test write was not acknowledged within " + ACK_TIMEOUT.toSeconds() + " s: " + e.getMessage(),
                     e);
@@ -65,7 +65,7 @@ final class WriteVerifier {
                 .isPresent();
     }
 
-    private static void prepare(Connection connection) throws SQLException {
+    private static void prepareTable(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET synchronous_commit = on");
             if (PostgresClient.queryValue(connection, "SELECT to_regclass('holdfast.ledger')")
@@ -76,7 +76,7 @@ final class WriteVerifier {
         }
     }
 
-    private static void terminate(PostgresClient postgresClient, Duration callTimeout, String backendPid)
+    private static void terminateBackend(PostgresClient postgresClient, Duration callTimeout, String backendPid)
             throws PostgresException {
         if (!backendPid.isEmpty()) {
             Optional<String> _ =

@@ -27,7 +27,7 @@ public record ProcessGroup(String boot, long leader, long started) {
     }
 
     /** Returns all running processes by group ID, for inspecting many groups at once. */
-    public static Map<Long, List<ProcessHandle>> all() {
+    public static Map<Long, List<ProcessHandle>> membersByGroup() {
         Map<Long, List<ProcessHandle>> all = new HashMap<>();
         ProcessHandle.allProcesses()
                 .forEach(process -> ProcessStat.of(process.pid())

@@ -46,7 +46,7 @@ public final class UnprivilegedUser {
     }
 
     public static boolean isAgentRoot() throws IOException {
-        return uid(Path.of("/proc/self").toRealPath()) == ROOT;
+        return ownerUid(Path.of("/proc/self").toRealPath()) == ROOT;
     }
 
     /**
@@ -60,7 +60,7 @@ public final class UnprivilegedUser {
             return withGroups(runAs.get());
         }
         Path reference = ownerReference();
-        int uid = uid(reference);
+        int uid = ownerUid(reference);
         if (uid == ROOT) {
             return List.of("unshare", "--user", "--");
         }
@@ -81,7 +81,7 @@ public final class UnprivilegedUser {
     /** Creates an empty directory that belongs to the user. */
     public void createDirectory(Path path) throws IOException {
         Files.createDirectory(path, OWNER_ONLY);
-        if (runAs.isPresent() && uid(path) == ROOT) {
+        if (runAs.isPresent() && ownerUid(path) == ROOT) {
             Files.setOwner(
                     path, path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(runAs.get()));
         } else {
@@ -99,7 +99,7 @@ public final class UnprivilegedUser {
         return Files.isDirectory(directory) || parent == null ? directory : parent;
     }
 
-    private static int uid(Path path) throws IOException {
+    private static int ownerUid(Path path) throws IOException {
         return Files.getAttribute(path, "unix:uid") instanceof Integer uid ? uid : ROOT;
     }
 }

@@ -24,7 +24,7 @@ final class ClockGap {
      * Returns the gap between two readings, or empty if it is within the tolerance. The monotonic clock may stop while
      * a machine is suspended, in which case only the wall clock shows the gap.
      */
-    static Optional<Gap> between(Reading before, Reading now, Duration tolerance) {
+    static Optional<Gap> detectBetween(Reading before, Reading now, Duration tolerance) {
         Duration monotonic = Duration.ofNanos(now.nanos() - before.nanos());
         Duration skew = Duration.between(before.wall(), now.wall()).minus(monotonic);
         Duration suspended = skew.isNegative() ? Duration.ZERO : skew;

@@ -31,14 +31,14 @@ public final class PauseDetector {
         this.nanoClock = nanoClock;
         this.clock = clock;
         this.tolerance = tolerance;
-        this.last = now();
+        this.last = readClocks();
         this.unverifiedSince = OptionalLong.of(last.nanos()); // Events before this process started are unknown.
     }
 
     /** Reads the clocks. After a gap, the node's role is unverified until {@link #confirmRole}. */
     public synchronized void check() {
-        Reading now = now();
-        Optional<Gap> gap = ClockGap.between(last, now, tolerance);
+        Reading now = readClocks();
+        Optional<Gap> gap = ClockGap.detectBetween(last, now, tolerance);
         last = now;
         if (gap.isPresent()) {
             pauseCount++;
@@ -80,7 +80,7 @@ public final class PauseDetector {
         return lastPause;
     }
 
-    private Reading now() {
+    private Reading readClocks() {
         return new Reading(nanoClock.getAsLong(), clock.instant());
     }
 }

@@ -251,7 +251,7 @@ public final class PostgresSupervisor implements AutoCloseable {
         return new PrimaryConnectivity(
                 quorum.required(),
                 controlPlane.sinceLastContact(),
-                controlPlane.sinceConfirmed(),
+                controlPlane.timeSinceConfirmed(),
                 quorumReplyAt.map(at -> Duration.ofNanos(now - at)),
                 unverifiedSince.isPresent()
                         ? Optional.of(Duration.ofNanos(now - unverifiedSince.getAsLong()))

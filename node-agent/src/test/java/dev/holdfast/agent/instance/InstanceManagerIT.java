@@ -144,8 +144,8 @@ class InstanceManagerIT {
 
     /** Waits until the instance has printed this many lines, and returns its output. */
     private List<String> output(int lines) {
-        await(lines + " lines", () -> agent.output(ID, 100).size() >= lines);
-        return agent.output(ID, 100);
+        await(lines + " lines", () -> agent.tailOutput(ID, 100).size() >= lines);
+        return agent.tailOutput(ID, 100);
     }
 
     /** Returns the process whose PID the instance printed on this zero-based line. */
@@ -184,7 +184,7 @@ class InstanceManagerIT {
         assertThat(report().cpu()).isPresent();
         assertThat(report().withCpu(Optional.empty()))
                 .isEqualTo(new InstanceReport(ID, State.RUNNING, report().since(), 0, Optional.empty()));
-        assertThat(agent.output(ID, 1)).containsExactly(Long.toString(process.pid()));
+        assertThat(agent.tailOutput(ID, 1)).containsExactly(Long.toString(process.pid()));
 
         assertThat(agent.terminate(ID).state()).isEqualTo(State.TERMINATING);
         await(State.TERMINATED);
@@ -269,7 +269,7 @@ class InstanceManagerIT {
         assertThat(report().state()).isEqualTo(State.RUNNING);
         agent.reconcile();
         assertThat(process.isAlive()).isTrue();
-        assertThat(agent.output(ID, 100)).hasSize(1);
+        assertThat(agent.tailOutput(ID, 100)).hasSize(1);
 
         process.destroyForcibly();
         await(State.RESTARTING);
@@ -358,7 +358,7 @@ class InstanceManagerIT {
 
         assertThat(await(State.RESTARTING).detail())
                 .hasValueSatisfying(reason -> assertThat(reason).startsWith("cannot start the process: "));
-        assertThat(agent.output(ID, 100)).isEmpty();
+        assertThat(agent.tailOutput(ID, 100)).isEmpty();
 
         FileTree.delete(obstacle);
         advanceClock(Duration.ofSeconds(1));
@@ -416,7 +416,7 @@ class InstanceManagerIT {
 
         advanceClock(Duration.ofMinutes(1));
         agent.reconcile();
-        assertThat(agent.output(ID, 100)).containsExactly("once");
+        assertThat(agent.tailOutput(ID, 100)).containsExactly("once");
     }
 
     @Test
@@ -432,7 +432,7 @@ class InstanceManagerIT {
         }
 
         assertThat(process(0).isAlive()).isTrue();
-        assertThat(agent.output(ID, 100)).hasSize(1);
+        assertThat(agent.tailOutput(ID, 100)).hasSize(1);
         assertRejected(ProblemCode.INSTANCE_SPEC_CONFLICT, () -> agent.run(ID, spec("echo other")));
     }
 
@@ -459,7 +459,7 @@ class InstanceManagerIT {
         assertThat(agent.reports()).isEmpty();
         assertThat(directory.resolve("artifacts")).isEmptyDirectory();
         assertThat(directory.resolve("instances")).isEmptyDirectory();
-        assertRejected(ProblemCode.NODE_NOT_FOUND, () -> agent.output(ID, 1));
+        assertRejected(ProblemCode.NODE_NOT_FOUND, () -> agent.tailOutput(ID, 1));
     }
 
     @Test

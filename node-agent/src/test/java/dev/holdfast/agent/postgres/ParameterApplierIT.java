@@ -53,7 +53,7 @@ class ParameterApplierIT {
     }
 
     private NodeParameters status() throws PostgresException {
-        return applier().state(Optional.empty());
+        return applier().parameterStatus(Optional.empty());
     }
 
     private void writeFakePostgres(String script) throws IOException {

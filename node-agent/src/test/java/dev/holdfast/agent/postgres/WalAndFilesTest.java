@@ -45,7 +45,7 @@ class WalAndFilesTest {
         TimelineHistory history = TimelineHistory.parse(3, HISTORY);
 
         assertThat(history.switchPoint(1)).contains(Lsn.parse("0/3000100"));
-        assertThat(history.forkedAt()).contains(Lsn.parse("0/5000000"));
+        assertThat(history.forkLsn()).contains(Lsn.parse("0/5000000"));
         assertThat(history.switchPoint(7)).isEmpty();
         assertThat(TimelineHistory.fileName(0x1A)).isEqualTo("0000001A.history");
     }
@@ -108,9 +108,9 @@ class WalAndFilesTest {
 
     @Test
     void limitsSlotWalToTenthOfDisk(@TempDir Path data) throws PostgresException {
-        assertThat(SlotWalLimit.limit(100L << 30)).isEqualTo("8GB");
-        assertThat(SlotWalLimit.limit(3L << 30)).isEqualTo("1GB");
-        assertThat(SlotWalLimit.limit(data.resolve("not/there/yet"))).endsWith("GB");
+        assertThat(SlotWalLimit.computeLimit(100L << 30)).isEqualTo("8GB");
+        assertThat(SlotWalLimit.computeLimit(3L << 30)).isEqualTo("1GB");
+        assertThat(SlotWalLimit.computeLimit(data.resolve("not/there/yet"))).endsWith("GB");
     }
 
     @Test
@@ -164,8 +164,8 @@ class WalAndFilesTest {
                 .contains(1L);
         assertThat(walDirectory.timelineAt(Lsn.parse("0/6000000"), SEGMENT_SIZE))
                 .isEmpty();
-        assertThat(walDirectory.forkedAt(1)).contains(Lsn.ZERO);
-        assertThat(walDirectory.forkedAt(2)).isEmpty();
+        assertThat(walDirectory.forkLsn(1)).contains(Lsn.ZERO);
+        assertThat(walDirectory.forkLsn(2)).isEmpty();
     }
 
     @Test
@@ -227,9 +227,9 @@ class WalAndFilesTest {
         assertThat(directory.resolve("data/PG_VERSION")).hasContent("old");
 
         swap.swapIn(Instant.parse("2026-01-01T13:00:00Z"));
-        assertThat(swap.expired(Duration.ofHours(1), 1, Instant.parse("2026-01-01T14:00:00Z")))
+        assertThat(swap.expiredDirectories(Duration.ofHours(1), 1, Instant.parse("2026-01-01T14:00:00Z")))
                 .isEmpty();
-        assertThat(swap.expired(Duration.ofHours(1), 1, Instant.parse("2026-01-01T14:00:01Z")))
+        assertThat(swap.expiredDirectories(Duration.ofHours(1), 1, Instant.parse("2026-01-01T14:00:01Z")))
                 .isEqualTo(swap.retainedDirectories());
     }
 
@@ -242,7 +242,7 @@ class WalAndFilesTest {
             swap.swapIn(Instant.parse("2026-01-01T12:00:00Z").minusSeconds(copy.length()));
         }
 
-        List<Path> expired = swap.expired(Duration.ofDays(1), 2, Instant.parse("2026-01-01T12:00:00Z"));
+        List<Path> expired = swap.expiredDirectories(Duration.ofDays(1), 2, Instant.parse("2026-01-01T12:00:00Z"));
         assertThat(expired)
                 .singleElement()
                 .satisfies(path -> assertThat(path.resolve("PG_VERSION")).hasContent("first"));

@@ -18,25 +18,25 @@ class PauseDetectorTest {
 
     @Test
     void ignoresGapWithinTolerance() {
-        assertThat(ClockGap.between(BEFORE, after(Duration.ofMillis(900), Duration.ofMillis(900)), TOLERANCE))
+        assertThat(ClockGap.detectBetween(BEFORE, after(Duration.ofMillis(900), Duration.ofMillis(900)), TOLERANCE))
                 .isEmpty();
     }
 
     @Test
     void detectsPausedProcess() {
-        assertThat(ClockGap.between(BEFORE, after(Duration.ofSeconds(60), Duration.ofSeconds(60)), TOLERANCE))
+        assertThat(ClockGap.detectBetween(BEFORE, after(Duration.ofSeconds(60), Duration.ofSeconds(60)), TOLERANCE))
                 .hasValueSatisfying(gap -> assertThat(gap.duration()).isEqualTo(Duration.ofSeconds(60)));
     }
 
     @Test
     void detectsSuspendWithStoppedMonotonicClock() {
-        assertThat(ClockGap.between(BEFORE, after(Duration.ofMillis(100), Duration.ofHours(1)), TOLERANCE))
+        assertThat(ClockGap.detectBetween(BEFORE, after(Duration.ofMillis(100), Duration.ofHours(1)), TOLERANCE))
                 .hasValueSatisfying(gap -> assertThat(gap.duration()).isEqualTo(Duration.ofHours(1)));
     }
 
     @Test
     void detectsBackwardClockJump() {
-        assertThat(ClockGap.between(BEFORE, after(Duration.ofMillis(100), Duration.ofHours(-1)), TOLERANCE))
+        assertThat(ClockGap.detectBetween(BEFORE, after(Duration.ofMillis(100), Duration.ofHours(-1)), TOLERANCE))
                 .hasValueSatisfying(gap -> {
                     assertThat(gap.duration()).isEqualTo(Duration.ofMillis(100));
                     assertThat(gap.clockMovedBy()).isNegative();

@@ -51,7 +51,7 @@ public final class ControlApiClient {
 
     /** Returns the resource, or empty if it does not exist. */
     public Optional<JsonNode> get(String path) throws IOException, InterruptedException {
-        HttpResponse<String> response = send(request(path).GET().build());
+        HttpResponse<String> response = send(requestBuilder(path).GET().build());
         if (response.statusCode() == 404) {
             return Optional.empty();
         }
@@ -61,7 +61,7 @@ public final class ControlApiClient {
     /** Creates or replaces the resource. With {@code version}, succeeds only if that is the current version. */
     public void put(String path, JsonNode declaration, Optional<Long> version)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = request(path)
+        HttpRequest.Builder request = requestBuilder(path)
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", newKey.get())
                 .PUT(BodyPublishers.ofString(JSON.writeValueAsString(declaration)));
@@ -71,7 +71,7 @@ public final class ControlApiClient {
 
     /** Creates a resource or starts an operation. */
     public void post(String path, JsonNode document) throws IOException, InterruptedException {
-        HttpRequest request = request(path)
+        HttpRequest request = requestBuilder(path)
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", newKey.get())
                 .POST(BodyPublishers.ofString(JSON.writeValueAsString(document)))
@@ -89,7 +89,7 @@ public final class ControlApiClient {
         return response;
     }
 
-    private HttpRequest.Builder request(String path) {
+    private HttpRequest.Builder requestBuilder(String path) {
         return HttpRequest.newBuilder(control.resolve(path))
                 .timeout(TIMEOUT)
                 .header("Accept", "application/json")

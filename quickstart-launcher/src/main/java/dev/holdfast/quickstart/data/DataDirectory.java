@@ -38,7 +38,7 @@ public final class DataDirectory implements AutoCloseable {
         Path lockFile = root.resolve("lock");
         FileChannel channel = FileChannel.open(
                 lockFile, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        if (!lock(channel)) {
+        if (!tryLock(channel)) {
             channel.close();
             throw new InUseException(root, Files.readString(lockFile).strip());
         }
@@ -48,7 +48,7 @@ public final class DataDirectory implements AutoCloseable {
         return new DataDirectory(root, channel);
     }
 
-    private static boolean lock(FileChannel channel) throws IOException {
+    private static boolean tryLock(FileChannel channel) throws IOException {
         try {
             @Nullable FileLock lock = channel.tryLock();
             return lock != null;
@@ -86,7 +86,7 @@ public final class DataDirectory implements AutoCloseable {
         return root.resolve(name);
     }
 
-    public Path log(String process) {
+    public Path logFile(String process) {
         return root.resolve("logs").resolve(process + ".log");
     }
 

@@ -105,21 +105,21 @@ public final class DatabaseCluster {
 
     private JsonNode declaration() {
         ObjectNode cluster = JSON.createObjectNode();
-        declareListeners(cluster.putObject("postgresql").putObject("listeners"));
+        putListeners(cluster.putObject("postgresql").putObject("listeners"));
         ArrayNode nodes = cluster.putArray("nodes");
         for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
-            declareAddresses(nodes.addObject().put("id", Layout.databaseNode(number)), number)
+            putAddresses(nodes.addObject().put("id", Layout.databaseNode(number)), number)
                     .put("region", layout.regionOfDatabase(number))
                     .put("zone", layout.isMultiRegion() ? "a" : SampleNodes.zone(number));
         }
         return cluster;
     }
 
-    private ObjectNode declareListeners(ObjectNode listeners) {
+    private ObjectNode putListeners(ObjectNode listeners) {
         return listeners.put("readWrite", ports.databaseReadWrite()).put("readOnly", ports.databaseReadOnly());
     }
 
-    private ObjectNode declareAddresses(ObjectNode node, int number) {
+    private ObjectNode putAddresses(ObjectNode node, int number) {
         return node.put("address", "127.0.0.1:" + ports.database(number))
                 .put("agent", "127.0.0.1:" + ports.agent(number));
     }
@@ -128,12 +128,12 @@ public final class DatabaseCluster {
     private boolean updateAddresses(ObjectNode declaration) {
         JsonNode before = declaration.deepCopy();
         if (declaration.path("postgresql").path("listeners") instanceof ObjectNode listeners) {
-            declareListeners(listeners);
+            putListeners(listeners);
         }
         for (JsonNode node : declaration.path("nodes")) {
             int number = DatabaseNodes.names().indexOf(node.path("id").asString()) + 1;
             if (number > 0) {
-                declareAddresses((ObjectNode) node, number);
+                putAddresses((ObjectNode) node, number);
             }
         }
         return !declaration.equals(before);

@@ -36,7 +36,7 @@ public final class LedgerProcess {
                 ProcessDefinition.NO_PORT,
                 command,
                 Map.of(Ledger.PASSWORD_VARIABLE, secrets.get(Secrets.DATABASE)),
-                data.log(NAME),
+                data.logFile(NAME),
                 () -> true,
                 true,
                 "TERM",

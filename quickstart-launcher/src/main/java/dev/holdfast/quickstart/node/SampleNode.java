@@ -94,12 +94,12 @@ public final class SampleNode {
                 case "/health" -> send(exchange, healthFault.orElse(200), "checked\n");
                 case "/faults" -> handleFaults(exchange);
                 case "/slow" -> sendSlowly(exchange);
-                default -> sendDefault(exchange);
+                default -> sendDefaultResponse(exchange);
             }
         }
     }
 
-    private void sendDefault(HttpExchange exchange) throws IOException {
+    private void sendDefaultResponse(HttpExchange exchange) throws IOException {
         requests.incrementAndGet();
         Optional<Integer> current = fault;
         if (current.isPresent()) {
@@ -118,8 +118,8 @@ public final class SampleNode {
                     "{\"requests\": %d, \"faultyResponses\": %d}\n".formatted(requests.get(), faultyResponses.get()));
             return;
         }
-        Optional<String> status = parameter(exchange, "status").filter(SampleNode::isStatusOrNone);
-        Optional<String> health = parameter(exchange, "health").filter(SampleNode::isStatusOrNone);
+        Optional<String> status = queryParameter(exchange, "status").filter(SampleNode::isStatusOrNone);
+        Optional<String> health = queryParameter(exchange, "health").filter(SampleNode::isStatusOrNone);
         if (!exchange.getRequestMethod().equals("POST") || (status.isEmpty() && health.isEmpty())) {
             send(exchange, 400, "POST /faults?status=503 or ?health=503 (400 to 599), or =none\n");
             return;
@@ -139,7 +139,7 @@ public final class SampleNode {
 
     /** Starts the response immediately and finishes it later, like a download. */
     private void sendSlowly(HttpExchange exchange) throws IOException {
-        Optional<String> requested = parameter(exchange, "ms").filter(value -> value.matches("\\d{1,6}"));
+        Optional<String> requested = queryParameter(exchange, "ms").filter(value -> value.matches("\\d{1,6}"));
         if (requested.isEmpty() || Integer.parseInt(requested.get()) > MAX_SLOW_MILLIS) {
             send(exchange, 400, "/slow?ms=N, with N from 0 to " + MAX_SLOW_MILLIS + "\n");
             return;
@@ -165,7 +165,7 @@ public final class SampleNode {
         }
     }
 
-    private static Optional<String> parameter(HttpExchange exchange, String name) {
+    private static Optional<String> queryParameter(HttpExchange exchange, String name) {
         return Optional.ofNullable(exchange.getRequestURI().getQuery())
                 .filter(query -> query.startsWith(name + "="))
                 .map(query -> query.substring(name.length() + 1));

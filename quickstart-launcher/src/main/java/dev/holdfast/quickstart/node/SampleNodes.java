@@ -58,7 +58,7 @@ public final class SampleNodes {
      *
      * @param jar the launcher's jar, which contains {@link SampleNode}
      */
-    public static List<ProcessDefinition> processes(
+    public static List<ProcessDefinition> processDefinitions(
             int count, Path jar, DataDirectory data, Ports ports, HttpClient client) {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
@@ -69,7 +69,7 @@ public final class SampleNodes {
                     port,
                     command(jar.toString(), name, zone(number), Integer.toString(port)),
                     Map.of(),
-                    data.log(name),
+                    data.logFile(name),
                     ReadinessProbe.httpGet(client, URI.create("http://127.0.0.1:" + port + "/health")),
                     false,
                     "TERM",

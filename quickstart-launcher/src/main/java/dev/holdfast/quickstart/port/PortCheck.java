@@ -18,7 +18,7 @@ public final class PortCheck {
     /** Returns a message with one line per busy port and one with the remedy, or empty if all ports are free. */
     public static Optional<String> findBusy(Ports ports) throws IOException {
         List<RequiredPort> busy = new java.util.ArrayList<>();
-        for (RequiredPort required : ports.all()) {
+        for (RequiredPort required : ports.requiredPorts()) {
             if (isBusy(required.port())) {
                 busy.add(required);
             }

@@ -107,7 +107,7 @@ public record Ports(int offset) {
     }
 
     /** Returns all ports with their purposes. */
-    public List<RequiredPort> all() {
+    public List<RequiredPort> requiredPorts() {
         List<RequiredPort> required = new ArrayList<>();
         required.add(new RequiredPort(gateway(), "the gateway"));
         required.add(new RequiredPort(gatewayControl(), "the control API"));

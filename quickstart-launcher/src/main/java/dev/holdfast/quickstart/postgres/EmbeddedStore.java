@@ -74,19 +74,19 @@ public final class EmbeddedStore {
     }
 
     /** Returns the server's process definition. */
-    public ProcessDefinition process() throws IOException {
+    public ProcessDefinition processDefinition() throws IOException {
         List<String> command = new ArrayList<>(userPrefix);
-        command.add(binaries.program("postgres"));
+        command.add(binaries.programPath("postgres"));
         command.addAll(List.of("-D", dataDirectory().toString(), "-p", Integer.toString(port)));
         // No Unix-domain socket: its directory would have to be short, writable and private.
         command.addAll(List.of("-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories="));
-        PGSimpleDataSource superuser = connect(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER);
+        PGSimpleDataSource superuser = newDataSource(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER);
         return new ProcessDefinition(
                 PROCESS,
                 port,
                 command,
                 Map.of(),
-                data.log(PROCESS),
+                data.logFile(PROCESS),
                 () -> acceptsConnections(superuser),
                 true,
                 "INT", // A fast shutdown; TERM would wait for the sessions to end.
@@ -96,14 +96,14 @@ public final class EmbeddedStore {
     /** Creates the services' role and database in the running server, unless they exist. */
     public void createDatabase() throws IOException, SQLException {
         String password = secrets.get(Secrets.POSTGRES_HOLDFAST);
-        try (Connection connection = connect(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER)
+        try (Connection connection = newDataSource(SUPERUSER, Secrets.POSTGRES_SUPERUSER, SUPERUSER)
                         .getConnection();
                 Statement statement = connection.createStatement()) {
-            if (!exists(statement, "SELECT 1 FROM pg_roles WHERE rolname = '" + ROLE + "'")) {
+            if (!returnsRows(statement, "SELECT 1 FROM pg_roles WHERE rolname = '" + ROLE + "'")) {
                 statement.execute("CREATE ROLE " + ROLE + " LOGIN");
             }
             statement.execute("ALTER ROLE " + ROLE + " PASSWORD " + statement.enquoteLiteral(password));
-            if (!exists(statement, "SELECT 1 FROM pg_database WHERE datname = '" + DATABASE + "'")) {
+            if (!returnsRows(statement, "SELECT 1 FROM pg_database WHERE datname = '" + DATABASE + "'")) {
                 statement.execute("CREATE DATABASE " + DATABASE + " OWNER " + ROLE);
             }
         }
@@ -135,19 +135,19 @@ public final class EmbeddedStore {
         Path passwordFile = data.file("initdb-password");
         OwnerOnlyFile.write(passwordFile, secrets.get(Secrets.POSTGRES_SUPERUSER));
         List<String> command = new ArrayList<>(userPrefix);
-        command.addAll(List.of(binaries.program("initdb"), "-D", staging.toString(), "-U", SUPERUSER));
+        command.addAll(List.of(binaries.programPath("initdb"), "-D", staging.toString(), "-U", SUPERUSER));
         command.addAll(List.of("-A", "scram-sha-256", "--pwfile", passwordFile.toString(), "-E", "UTF8"));
         command.addAll(List.of("--locale=C", "--locale-provider=builtin", "--builtin-locale=C.UTF-8"));
         try {
             supervisor.runToCompletion(
-                    ProcessDefinition.oneShot("initdb", command, Map.of(), data.log("initdb")), INITDB_TIMEOUT);
+                    ProcessDefinition.oneShot("initdb", command, Map.of(), data.logFile("initdb")), INITDB_TIMEOUT);
         } finally {
             Files.deleteIfExists(passwordFile);
         }
         Files.move(staging, dataDirectory(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private PGSimpleDataSource connect(String role, String secret, String database) throws IOException {
+    private PGSimpleDataSource newDataSource(String role, String secret, String database) throws IOException {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setServerNames(new String[] {"127.0.0.1"});
         source.setPortNumbers(new int[] {port});
@@ -166,7 +166,7 @@ public final class EmbeddedStore {
         }
     }
 
-    private static boolean exists(Statement statement, String query) throws SQLException {
+    private static boolean returnsRows(Statement statement, String query) throws SQLException {
         try (ResultSet result = statement.executeQuery(query)) {
             return result.next();
         }

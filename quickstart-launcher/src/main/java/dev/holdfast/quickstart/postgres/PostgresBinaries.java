@@ -29,7 +29,7 @@ public final class PostgresBinaries {
         if (!Files.isDirectory(directory)) {
             Path staging = directory.resolveSibling(directory.getFileName() + ".new");
             FileTree.delete(staging); // Left by an interrupted start.
-            try (InputStream packed = open();
+            try (InputStream packed = openArchive();
                     TarArchiveInputStream archive = new TarArchiveInputStream(new XZCompressorInputStream(packed))) {
                 unpack(archive, staging);
             }
@@ -44,11 +44,11 @@ public final class PostgresBinaries {
     }
 
     /** Returns the path of {@code initdb}, {@code postgres} or {@code pg_ctl}. */
-    String program(String name) {
+    String programPath(String name) {
         return binDir().resolve(name).toString();
     }
 
-    private static InputStream open() throws IOException {
+    private static InputStream openArchive() throws IOException {
         String system = System.getProperty("os.name").startsWith("Mac") ? "Darwin" : System.getProperty("os.name");
         String machine = System.getProperty("os.arch");
         @Nullable InputStream packed;

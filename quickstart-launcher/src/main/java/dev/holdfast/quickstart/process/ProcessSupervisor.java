@@ -59,7 +59,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     public ProcessSupervisor(DataDirectory data, Consumer<String> progress, LongSupplier nanoClock) throws IOException {
         this.workingDirectory = data.root();
         this.table = new ProcessTable(data);
-        this.watchdog = new OrphanWatchdog(data.log("guard"));
+        this.watchdog = new OrphanWatchdog(data.logFile("guard"));
         this.progress = progress;
         this.nanoClock = nanoClock;
     }
@@ -81,7 +81,7 @@ public final class ProcessSupervisor implements AutoCloseable {
      * @throws ProcessFailedException if it exits first, or the timeout expires
      */
     public void awaitReady(String name, Duration timeout) throws ProcessFailedException, InterruptedException {
-        SupervisedProcess entry = entry(name);
+        SupervisedProcess entry = requireEntry(name);
         long deadline = nanoClock.getAsLong() + timeout.toNanos();
         while (!entry.definition.readiness().isReady()) {
             Process process = processOf(entry);
@@ -107,7 +107,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     public void runToCompletion(ProcessDefinition definition, Duration timeout)
             throws IOException, InterruptedException, ProcessFailedException {
         start(definition);
-        SupervisedProcess entry = entry(definition.name());
+        SupervisedProcess entry = requireEntry(definition.name());
         try {
             Process process = processOf(entry);
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -129,7 +129,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     /** Returns the PID, if the process is running. */
     public synchronized Optional<Long> pid(String name) {
         return Optional.ofNullable(supervised.get(name))
-                .flatMap(SupervisedProcess::running)
+                .flatMap(SupervisedProcess::liveProcess)
                 .map(Process::pid);
     }
 
@@ -140,11 +140,11 @@ public final class ProcessSupervisor implements AutoCloseable {
 
     /** Stops one process. It is not restarted automatically. */
     public void stop(String name) throws IOException, InterruptedException {
-        SupervisedProcess entry = entry(name);
+        SupervisedProcess entry = requireEntry(name);
         Optional<Process> process;
         synchronized (this) {
             entry.shouldRun = false;
-            process = entry.running();
+            process = entry.liveProcess();
         }
         if (process.isPresent()) {
             stopGroup(List.of(entry));
@@ -153,9 +153,9 @@ public final class ProcessSupervisor implements AutoCloseable {
 
     /** Kills the processes and their descendants, as in a power failure. They are not restarted automatically. */
     public synchronized void kill(List<String> names) {
-        List<SupervisedProcess> entries = names.stream().map(this::entry).toList();
+        List<SupervisedProcess> entries = names.stream().map(this::requireEntry).toList();
         entries.forEach(entry -> entry.shouldRun = false);
-        entries.stream().flatMap(entry -> entry.running().stream()).forEach(process -> {
+        entries.stream().flatMap(entry -> entry.liveProcess().stream()).forEach(process -> {
             List<ProcessHandle> descendants = process.descendants().toList();
             Signals.kill(process.toHandle());
             descendants.forEach(Signals::kill);
@@ -167,8 +167,8 @@ public final class ProcessSupervisor implements AutoCloseable {
             throws IOException, InterruptedException, ProcessFailedException {
         stop(name);
         synchronized (this) {
-            SupervisedProcess entry = entry(name);
-            if (entry.running().isEmpty()) {
+            SupervisedProcess entry = requireEntry(name);
+            if (entry.liveProcess().isEmpty()) {
                 launch(entry);
             }
         }
@@ -202,7 +202,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         watchdog.close();
     }
 
-    private synchronized SupervisedProcess entry(String name) {
+    private synchronized SupervisedProcess requireEntry(String name) {
         @Nullable SupervisedProcess entry = supervised.get(name);
         if (entry == null) {
             throw new IllegalArgumentException("unknown process \"" + name + "\"");
@@ -281,7 +281,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     }
 
     private synchronized void relaunch(SupervisedProcess entry) {
-        if (stopping || !entry.shouldRun || entry.running().isPresent()) {
+        if (stopping || !entry.shouldRun || entry.liveProcess().isPresent()) {
             return;
         }
         try {
@@ -308,7 +308,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     private void stopGroup(List<SupervisedProcess> group) throws IOException, InterruptedException {
         Map<SupervisedProcess, Process> processes = new LinkedHashMap<>();
         synchronized (this) {
-            group.forEach(entry -> entry.running().ifPresent(process -> processes.put(entry, process)));
+            group.forEach(entry -> entry.liveProcess().ifPresent(process -> processes.put(entry, process)));
         }
         long stopStartedAt = nanoClock.getAsLong();
         for (Map.Entry<SupervisedProcess, Process> each : processes.entrySet()) {
@@ -332,7 +332,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     /** The caller must hold the lock. A write failure is reported, and does not affect the processes. */
     private void publishProcessList() {
         List<RunningProcess> running = supervised.values().stream()
-                .flatMap(entry -> entry.running().map(process -> running(entry, process)).stream())
+                .flatMap(entry -> entry.liveProcess().map(process -> toRunningProcess(entry, process)).stream())
                 .toList();
         try {
             watchdog.watch(running.stream().map(RunningProcess::pid).toList());
@@ -342,7 +342,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         }
     }
 
-    private static RunningProcess running(SupervisedProcess entry, Process process) {
+    private static RunningProcess toRunningProcess(SupervisedProcess entry, Process process) {
         long startedAt =
                 process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
         return new RunningProcess(entry.definition.name(), process.pid(), entry.definition.port(), startedAt);
@@ -367,7 +367,7 @@ public final class ProcessSupervisor implements AutoCloseable {
             this.definition = definition;
         }
 
-        Optional<Process> running() {
+        Optional<Process> liveProcess() {
             return Optional.ofNullable(process).filter(Process::isAlive);
         }
     }

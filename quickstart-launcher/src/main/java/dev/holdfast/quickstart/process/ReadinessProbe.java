@@ -19,7 +19,7 @@ public interface ReadinessProbe {
     boolean isReady() throws InterruptedException;
 
     /** Ready when every check passes. */
-    static ReadinessProbe all(List<ReadinessProbe> checks) {
+    static ReadinessProbe allOf(List<ReadinessProbe> checks) {
         return () -> {
             for (ReadinessProbe check : checks) {
                 if (!check.isReady()) {

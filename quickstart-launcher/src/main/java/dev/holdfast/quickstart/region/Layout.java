@@ -21,17 +21,17 @@ public record Layout(int regions, boolean database, boolean compact) {
         }
     }
 
-    public int observers() {
+    public int observerCount() {
         return compact ? 1 : Ports.OBSERVERS;
     }
 
     /** The number of sample nodes, if there is one region. */
-    public int sampleNodes() {
+    public int sampleNodeCount() {
         return compact ? 2 : Ports.SAMPLE_NODES;
     }
 
     /** The command that starts this topology. */
-    public String command() {
+    public String launchCommand() {
         return compact ? "./quickstart" : "./quickstart --regions " + regions;
     }
 
@@ -57,12 +57,12 @@ public record Layout(int regions, boolean database, boolean compact) {
     }
 
     /** Returns the process name of a region's gateway. */
-    public static String gateway(String region) {
+    public static String gatewayName(String region) {
         return "gateway-" + region;
     }
 
     /** Returns the name of a region's host and of its process. */
-    public static String host(String region) {
+    public static String hostName(String region) {
         return "host-" + region;
     }
 
@@ -78,13 +78,13 @@ public record Layout(int regions, boolean database, boolean compact) {
 
     /** Returns the processes that fail when the region fails. */
     public List<String> processesIn(String region) {
-        List<String> processes = new ArrayList<>(List.of(gateway(region), host(region)));
+        List<String> processes = new ArrayList<>(List.of(gatewayName(region), hostName(region)));
         for (int number = 1; database && number <= Ports.DATABASE_NODES; number++) {
             if (regionOfDatabase(number).equals(region)) {
                 processes.add(databaseNode(number));
             }
         }
-        for (int number = 1; number <= observers(); number++) {
+        for (int number = 1; number <= observerCount(); number++) {
             if (locationOfObserver(number).equals(region)) {
                 processes.add(healthProcess(number));
             }

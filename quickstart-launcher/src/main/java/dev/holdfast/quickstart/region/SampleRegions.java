@@ -66,14 +66,14 @@ public final class SampleRegions {
         for (String region : layout.regionNames()) {
             declare("/api/v1/regions/" + region, JSON.valueToTree(Map.of("zones", List.of(ZONE))));
         }
-        api.put("/api/v1/clusters/gateways", gateways(), Optional.empty());
+        api.put("/api/v1/clusters/gateways", gatewaysDeclaration(), Optional.empty());
         for (String region : layout.regionNames()) {
-            api.put("/api/v1/hosts/" + Layout.host(region), host(region), Optional.empty());
+            api.put("/api/v1/hosts/" + Layout.hostName(region), hostDeclaration(region), Optional.empty());
         }
-        declare("/api/v1/clusters/sample", cluster());
-        declare(APPLICATION, application());
+        declare("/api/v1/clusters/sample", clusterDeclaration());
+        declare(APPLICATION, applicationDeclaration());
         if (!isDeployed()) {
-            api.post(DEPLOYMENTS, deployment());
+            api.post(DEPLOYMENTS, deploymentRequest());
         }
     }
 
@@ -117,7 +117,7 @@ public final class SampleRegions {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private JsonNode gateways() {
+    private JsonNode gatewaysDeclaration() {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putObject("check")
                 .put("type", "HTTP")
@@ -127,29 +127,29 @@ public final class SampleRegions {
         ArrayNode nodes = cluster.putArray("nodes");
         for (String region : layout.regionNames()) {
             nodes.addObject()
-                    .put("id", Layout.gateway(region))
+                    .put("id", Layout.gatewayName(region))
                     .put("region", region)
                     .put("zone", ZONE)
-                    .put("address", "127.0.0.1:" + ports.regionalGateway(number(region)));
+                    .put("address", "127.0.0.1:" + ports.regionalGateway(regionNumber(region)));
         }
         return cluster;
     }
 
-    private int number(String region) {
+    private int regionNumber(String region) {
         return layout.regionNames().indexOf(region) + 1;
     }
 
-    private JsonNode host(String region) {
+    private JsonNode hostDeclaration(String region) {
         return JSON.createObjectNode()
                 .put("region", region)
                 .put("zone", ZONE)
-                .put("agent", "127.0.0.1:" + ports.host(number(region)))
-                .put("firstPort", ports.firstInstance(number(region)))
+                .put("agent", "127.0.0.1:" + ports.host(regionNumber(region)))
+                .put("firstPort", ports.firstInstance(regionNumber(region)))
                 .put("capacity", CAPACITY);
     }
 
     /** Each regional gateway prefers its local region. */
-    private static JsonNode cluster() {
+    private static JsonNode clusterDeclaration() {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putArray("routes").addObject().put("host", "*").put("pathPrefix", "/");
         cluster.putObject("check")
@@ -162,7 +162,7 @@ public final class SampleRegions {
         return cluster;
     }
 
-    private JsonNode application() {
+    private JsonNode applicationDeclaration() {
         ObjectNode application = JSON.createObjectNode();
         ObjectNode regions = application.putObject("regions");
         layout.regionNames().forEach(region -> regions.putObject(region).put("nodes", INSTANCES));
@@ -179,7 +179,7 @@ public final class SampleRegions {
                         .equals(release.sha256()));
     }
 
-    private JsonNode deployment() {
+    private JsonNode deploymentRequest() {
         ObjectNode deployment = JSON.createObjectNode().put("application", "sample");
         ObjectNode releaseNode =
                 deployment.putObject("release").put("version", release.sha256().substring(0, 12));

@@ -105,7 +105,7 @@ public final class RestartHookServer implements AutoCloseable {
     }
 
     /** Returns the authorization value with which a cluster declares this hook. */
-    public static String authorization(String token) {
+    public static String authorizationHeader(String token) {
         return BEARER + token;
     }
 
@@ -129,7 +129,7 @@ public final class RestartHookServer implements AutoCloseable {
             } else if (exchange.getRequestMethod().equals("POST")
                     && region.matches()
                     && layout.regionNames().contains(region.group("name"))) {
-                perform(exchange, region.group("name"), region.group("action").equals("kill"));
+                performAction(exchange, region.group("name"), region.group("action").equals("kill"));
             } else if (!exchange.getRequestMethod().equals("POST") || !path.matches()) {
                 send(exchange, 404, "POST /nodes/NAME/restart, /processes/NAME/stop or /processes/NAME/start");
             } else if (!supervisor.names().contains(path.group("name"))) {
@@ -137,12 +137,12 @@ public final class RestartHookServer implements AutoCloseable {
             } else {
                 Optional<String> key =
                         Optional.ofNullable(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
-                perform(exchange, path.group("name"), path.group("action"), key);
+                performAction(exchange, path.group("name"), path.group("action"), key);
             }
         }
     }
 
-    private void perform(HttpExchange exchange, String name, String action, Optional<String> key) throws IOException {
+    private void performAction(HttpExchange exchange, String name, String action, Optional<String> key) throws IOException {
         lock.lock();
         try {
             if (key.isPresent() && key.equals(Optional.ofNullable(lastIdempotencyKeys.get(name)))) {
@@ -177,7 +177,7 @@ public final class RestartHookServer implements AutoCloseable {
         }
     }
 
-    private void perform(HttpExchange exchange, String region, boolean kill) throws IOException {
+    private void performAction(HttpExchange exchange, String region, boolean kill) throws IOException {
         List<String> processes = layout.processesIn(region).stream()
                 .filter(supervisor.names()::contains)
                 .toList();

@@ -71,11 +71,11 @@ public final class SampleCluster {
     /** Declares missing resources, and otherwise only updates addresses. */
     public void declare(int nodeCount) throws IOException, InterruptedException {
         if (api.get(REGION_PATH).isEmpty()) {
-            api.put(REGION_PATH, region(), Optional.empty());
+            api.put(REGION_PATH, regionDeclaration(), Optional.empty());
         }
         Optional<JsonNode> existing = api.get(CLUSTER_PATH);
         if (existing.isEmpty()) {
-            api.put(CLUSTER_PATH, cluster(nodeCount), Optional.empty());
+            api.put(CLUSTER_PATH, clusterDeclaration(nodeCount), Optional.empty());
             return;
         }
         ObjectNode declaration = (ObjectNode) existing.get().path("declaration").deepCopy();
@@ -145,11 +145,11 @@ public final class SampleCluster {
         return String.join("; ", states);
     }
 
-    private static JsonNode region() {
+    private static JsonNode regionDeclaration() {
         return JSON.valueToTree(Map.of("displayName", "This machine", "zones", SampleNodes.ZONES));
     }
 
-    private JsonNode cluster(int nodeCount) {
+    private JsonNode clusterDeclaration(int nodeCount) {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.putArray("routes").addObject().put("host", "*").put("pathPrefix", "/");
         // A frozen node is detected within 3 × interval + timeout = 1.8 s.
@@ -158,14 +158,14 @@ public final class SampleCluster {
                 .put("path", "/health")
                 .put("interval", "500ms")
                 .put("timeout", "300ms");
-        declareHook(cluster.putObject("restart"));
+        putRestartHook(cluster.putObject("restart"));
         ArrayNode nodes = cluster.putArray("nodes");
         for (int number = 1; number <= nodeCount; number++) {
             nodes.addObject()
                     .put("id", SampleNodes.name(number))
                     .put("region", "local")
                     .put("zone", SampleNodes.zone(number))
-                    .put("address", address(number));
+                    .put("address", nodeAddress(number));
         }
         return cluster;
     }
@@ -175,8 +175,8 @@ public final class SampleCluster {
         boolean changed = false;
         for (JsonNode node : declaration.path("nodes")) {
             int number = SampleNodes.names().indexOf(node.path("id").asString()) + 1;
-            if (number > 0 && !node.path("address").asString().equals(address(number))) {
-                ((ObjectNode) node).put("address", address(number));
+            if (number > 0 && !node.path("address").asString().equals(nodeAddress(number))) {
+                ((ObjectNode) node).put("address", nodeAddress(number));
                 changed = true;
             }
         }
@@ -184,13 +184,13 @@ public final class SampleCluster {
         if (hook.isObject()
                 && isOwnHook(hook.path("url").asString())
                 && !hook.path("url").asString().equals(restartHook.url())) {
-            declareHook((ObjectNode) hook);
+            putRestartHook((ObjectNode) hook);
             changed = true;
         }
         return changed;
     }
 
-    private void declareHook(ObjectNode hook) {
+    private void putRestartHook(ObjectNode hook) {
         hook.put("url", restartHook.url()).put("authorization", restartHook.authorization());
     }
 
@@ -203,7 +203,7 @@ public final class SampleCluster {
         return url.replaceFirst(":\\d+/", "/").replaceFirst("\\?.*", "");
     }
 
-    private String address(int number) {
+    private String nodeAddress(int number) {
         return "127.0.0.1:" + ports.node(number);
     }
 }

@@ -87,7 +87,7 @@ public final class AotCaches {
         if (prepared.contains(service)) {
             // The JVM ignores parts of the cache that it cannot use, so suppress those warnings.
             return List.of(
-                    "-XX:AOTCache=" + cache(service),
+                    "-XX:AOTCache=" + cacheFile(service),
                     "-Xlog:aot*=error",
                     "-jar",
                     extractedJar(service).toString());
@@ -137,11 +137,11 @@ public final class AotCaches {
         List<String> trainingCommand = new ArrayList<>();
         trainingCommand.add(Jvm.executable());
         trainingCommand.addAll(training.options());
-        trainingCommand.addAll(List.of("-XX:AOTCacheOutput=" + cache(service), exitOption(service)));
+        trainingCommand.addAll(List.of("-XX:AOTCacheOutput=" + cacheFile(service), exitOption(service)));
         trainingCommand.addAll(List.of("-jar", extractedJar(service).toString()));
         run(service, trainingCommand, training.environment());
-        if (!Files.exists(cache(service))) {
-            throw new IOException("the training run produced no cache; see " + log(service));
+        if (!Files.exists(cacheFile(service))) {
+            throw new IOException("the training run produced no cache; see " + logFile(service));
         }
         Files.writeString(markerFile(service), fingerprint);
     }
@@ -159,7 +159,7 @@ public final class AotCaches {
     private void run(String service, List<String> command, Map<String, String> environment)
             throws IOException, InterruptedException, ProcessFailedException {
         supervisor.runToCompletion(
-                ProcessDefinition.oneShot(service + "-preparation", command, environment, log(service)), TIMEOUT);
+                ProcessDefinition.oneShot(service + "-preparation", command, environment, logFile(service)), TIMEOUT);
     }
 
     /** Returns a text that changes with the JDK, the options or the classes. */
@@ -176,7 +176,7 @@ public final class AotCaches {
         return cacheDirectory(service).resolve(Services.jar(home, service).getFileName());
     }
 
-    private Path cache(String service) {
+    private Path cacheFile(String service) {
         return cacheDirectory(service).resolve(service + ".aot");
     }
 
@@ -184,7 +184,7 @@ public final class AotCaches {
         return cacheDirectory(service).resolve("made-of.txt");
     }
 
-    private Path log(String service) {
-        return data.log(service + "-preparation");
+    private Path logFile(String service) {
+        return data.logFile(service + "-preparation");
     }
 }

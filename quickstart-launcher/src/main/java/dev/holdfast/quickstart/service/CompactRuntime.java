@@ -103,15 +103,15 @@ public final class CompactRuntime {
     }
 
     /** Adds the settings that keep a service from picking up what the others put on the shared class path. */
-    CombinedServices.Service isolate(String module, Map<String, Object> settings) {
-        ExtractedService service = service(module);
+    CombinedServices.Service toIsolatedService(String module, Map<String, Object> settings) {
+        ExtractedService service = extractedService(module);
         Map<String, Object> isolated = new HashMap<>(settings);
         if (!module.equals(COMBINED.getFirst())) {
             isolated.put("spring.config.location", "jar:file:" + path(module + ".jar") + "!/application.yaml");
             isolated.put(
                     "spring.autoconfigure.exclude",
                     COMBINED.stream()
-                            .flatMap(other -> service(other).autoConfigurations().stream())
+                            .flatMap(other -> extractedService(other).autoConfigurations().stream())
                             .filter(name -> !service.autoConfigurations().contains(name))
                             .distinct()
                             .collect(Collectors.joining(",")));
@@ -129,7 +129,7 @@ public final class CompactRuntime {
         return command(
                 Services.AGENT,
                 List.of("-Xms40m", "-Xmn12m", "-Xmx96m", "-Dspring.aot.enabled=true"),
-                service(Services.AGENT).mainClass());
+                extractedService(Services.AGENT).mainClass());
     }
 
     private List<String> command(String program, List<String> options, String mainClass) {
@@ -179,7 +179,7 @@ public final class CompactRuntime {
                     ProcessDefinition.NO_PORT,
                     command,
                     Map.of(),
-                    data.log(name),
+                    data.logFile(name),
                     () -> true,
                     false,
                     "KILL",
@@ -192,13 +192,13 @@ public final class CompactRuntime {
     private String classPath(String program) {
         Stream<String> jars = program.equals(Services.COMBINED)
                 ? Stream.concat(
-                        COMBINED.stream().flatMap(module -> service(module).jars().stream()),
+                        COMBINED.stream().flatMap(module -> extractedService(module).jars().stream()),
                         Stream.of(Services.LAUNCHER + ".jar"))
-                : service(program).jars().stream();
+                : extractedService(program).jars().stream();
         return jars.distinct().map(CompactRuntime::path).collect(Collectors.joining(File.pathSeparator));
     }
 
-    private ExtractedService service(String module) {
+    private ExtractedService extractedService(String module) {
         return Objects.requireNonNull(services.get(module), module);
     }
 

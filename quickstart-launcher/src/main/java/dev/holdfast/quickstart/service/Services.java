@@ -103,11 +103,11 @@ public final class Services {
 
     /** Returns the jar that the build produces for a service. */
     public static Path jar(Path home, String service) {
-        String module = module(service);
+        String module = moduleOf(service);
         return home.resolve(module).resolve("target").resolve(module + ".jar");
     }
 
-    private static String module(String service) {
+    private static String moduleOf(String service) {
         return service.equals(HOST_AGENT) ? AGENT : service;
     }
 
@@ -123,14 +123,14 @@ public final class Services {
     }
 
     /** Defines the processes of all services. Call it after the caches have been prepared. */
-    public List<ProcessDefinition> processes() throws IOException {
+    public List<ProcessDefinition> processDefinitions() throws IOException {
         List<ProcessDefinition> processes = new ArrayList<>();
         for (Launch launch : launches()) {
             List<String> command = new ArrayList<>();
             command.add(Jvm.executable());
             command.addAll(jvmOptions(launch.service()));
             command.addAll(caches.launchArguments(launch.service()));
-            processes.add(definition(launch, command));
+            processes.add(toProcessDefinition(launch, command));
         }
         return List.copyOf(processes);
     }
@@ -139,20 +139,20 @@ public final class Services {
     public List<ProcessDefinition> compactProcesses(CompactRuntime runtime) throws IOException {
         List<Launch> launches = launches();
         List<ProcessDefinition> processes = new ArrayList<>();
-        processes.add(combined(
+        processes.add(combinedProcess(
                 launches.stream()
                         .filter(launch -> !launch.service().equals(AGENT))
                         .toList(),
                 runtime));
         for (Launch launch : launches) {
             if (launch.service().equals(AGENT)) {
-                processes.add(definition(launch, runtime.agentCommand()));
+                processes.add(toProcessDefinition(launch, runtime.agentCommand()));
             }
         }
         return List.copyOf(processes);
     }
 
-    private ProcessDefinition combined(List<Launch> launches, CompactRuntime runtime) throws IOException {
+    private ProcessDefinition combinedProcess(List<Launch> launches, CompactRuntime runtime) throws IOException {
         List<CombinedServices.Service> services = new ArrayList<>();
         // The gateway is listed last but takes longest, because it starts three contexts in sequence.
         for (Launch launch : launches.reversed()) {
@@ -160,7 +160,7 @@ public final class Services {
             if (launch.service().equals(GATEWAY)) {
                 settings.put("holdfast.gateway.warm-up-duration", "0s");
             }
-            services.add(runtime.isolate(launch.service(), settings));
+            services.add(runtime.toIsolatedService(launch.service(), settings));
         }
         Map<String, String> environment = new HashMap<>(storeEnvironment);
         environment.put(CombinedServices.VARIABLE, JSON.writeValueAsString(services));
@@ -169,8 +169,8 @@ public final class Services {
                 ports.gateway(),
                 runtime.combinedCommand(),
                 environment,
-                data.log(COMBINED),
-                ReadinessProbe.all(launches.stream().map(this::readiness).toList()),
+                data.logFile(COMBINED),
+                ReadinessProbe.allOf(launches.stream().map(this::readinessProbe).toList()),
                 true,
                 "TERM",
                 STOP_GRACE.multipliedBy(2));
@@ -178,54 +178,54 @@ public final class Services {
 
     private List<Launch> launches() throws IOException {
         List<Launch> launches = new ArrayList<>();
-        launches.add(control(REGION, REGION, ports.region(), Map.of()));
-        for (int observer = 1; observer <= layout.observers(); observer++) {
-            launches.add(control(Layout.healthProcess(observer), HEALTH, ports.health(observer), observer(observer)));
+        launches.add(controlServiceLaunch(REGION, REGION, ports.region(), Map.of()));
+        for (int observer = 1; observer <= layout.observerCount(); observer++) {
+            launches.add(controlServiceLaunch(Layout.healthProcess(observer), HEALTH, ports.health(observer), observerProperties(observer)));
         }
-        launches.add(control(FAILOVER, FAILOVER, ports.failover(), Map.of()));
-        launches.add(gateway());
+        launches.add(controlServiceLaunch(FAILOVER, FAILOVER, ports.failover(), Map.of()));
+        launches.add(gatewayLaunch());
         for (int region = 1; layout.isMultiRegion() && region <= layout.regions(); region++) {
-            launches.add(regionalGateway(region));
-            launches.add(host(region));
+            launches.add(regionalGatewayLaunch(region));
+            launches.add(hostAgentLaunch(region));
         }
         if (layout.database()) {
             for (int number = 1; number <= Ports.DATABASE_NODES; number++) {
-                launches.add(agent(number));
+                launches.add(agentLaunch(number));
             }
         }
         return launches;
     }
 
-    private Map<String, Object> observer(int number) {
+    private Map<String, Object> observerProperties(int number) {
         return Map.of(
                 "holdfast.health.observer.id",
                 "health-" + number,
                 "holdfast.health.observer.location",
                 layout.locationOfObserver(number),
                 "holdfast.health.observer.declared",
-                layout.observers());
+                layout.observerCount());
     }
 
-    private static Launch control(String process, String service, int port, Map<String, Object> overrides) {
+    private static Launch controlServiceLaunch(String process, String service, int port, Map<String, Object> overrides) {
         Map<String, Object> settings = new HashMap<>(overrides);
         settings.put("server.port", port);
         return new Launch(process, service, port, port, settings);
     }
 
-    private Launch agent(int number) throws IOException {
+    private Launch agentLaunch(int number) throws IOException {
         Map<String, Object> settings = DatabaseNodes.settings(number, data, secrets, ports, postgresBinDir);
         int port = ports.agent(number);
         return new Launch(Layout.databaseNode(number), AGENT, port, port, settings);
     }
 
-    private Launch gateway() throws IOException {
+    private Launch gatewayLaunch() throws IOException {
         Map<String, Object> role = layout.isMultiRegion()
                 ? Map.of("holdfast.gateway.role", "GLOBAL", "holdfast.gateway.regional-gateways", "gateways")
                 : Map.of();
-        return gateway(GATEWAY, ports.gateway(), ports.gatewayControl(), role);
+        return gatewayLaunch(GATEWAY, ports.gateway(), ports.gatewayControl(), role);
     }
 
-    private Launch regionalGateway(int number) throws IOException {
+    private Launch regionalGatewayLaunch(int number) throws IOException {
         String region = layout.regionNames().get(number - 1);
         Map<String, Object> locality = Map.of(
                 "holdfast.gateway.region",
@@ -237,10 +237,10 @@ public final class Services {
                 // The global gateway already uses the listener ports on 127.0.0.1.
                 "holdfast.gateway.tcp.address",
                 "127.0.0." + (number + 1));
-        return gateway(Layout.gateway(region), ports.regionalGateway(number), ports.regionalControl(number), locality);
+        return gatewayLaunch(Layout.gatewayName(region), ports.regionalGateway(number), ports.regionalControl(number), locality);
     }
 
-    private Launch gateway(String process, int port, int controlPort, Map<String, Object> overrides)
+    private Launch gatewayLaunch(String process, int port, int controlPort, Map<String, Object> overrides)
             throws IOException {
         Map<String, Object> settings = new HashMap<>(overrides);
         settings.put("holdfast.gateway.data-port", port);
@@ -253,8 +253,8 @@ public final class Services {
         return new Launch(process, GATEWAY, port, controlPort, settings);
     }
 
-    private Launch host(int number) throws IOException {
-        String host = Layout.host(layout.regionNames().get(number - 1));
+    private Launch hostAgentLaunch(int number) throws IOException {
+        String host = Layout.hostName(layout.regionNames().get(number - 1));
         int port = ports.host(number);
         Map<String, Object> settings = Map.of(
                 "server.port",
@@ -268,18 +268,18 @@ public final class Services {
         return new Launch(host, HOST_AGENT, port, port, settings);
     }
 
-    private ReadinessProbe readiness(Launch launch) {
+    private ReadinessProbe readinessProbe(Launch launch) {
         return ReadinessProbe.httpGet(client, URI.create(HOST + launch.actuatorPort() + "/actuator/health/readiness"));
     }
 
-    private ProcessDefinition definition(Launch launch, List<String> command) throws IOException {
+    private ProcessDefinition toProcessDefinition(Launch launch, List<String> command) throws IOException {
         return new ProcessDefinition(
                 launch.process(),
                 launch.port(),
                 command,
                 environment(launch),
-                data.log(launch.process()),
-                readiness(launch),
+                data.logFile(launch.process()),
+                readinessProbe(launch),
                 true,
                 "TERM",
                 STOP_GRACE);
@@ -288,8 +288,8 @@ public final class Services {
     private Map<String, Object> settings(Launch launch) throws IOException {
         Map<String, Object> settings = new HashMap<>(launch.settings());
         settings.put("server.address", "127.0.0.1");
-        settings.putAll(addresses());
-        settings.putAll(access(launch.service()));
+        settings.putAll(addressProperties());
+        settings.putAll(accessProperties(launch.service()));
         return settings;
     }
 
@@ -300,19 +300,19 @@ public final class Services {
         return environment;
     }
 
-    private Map<String, Object> addresses() {
+    private Map<String, Object> addressProperties() {
         List<String> health = new ArrayList<>();
-        for (int observer = 1; observer <= layout.observers(); observer++) {
+        for (int observer = 1; observer <= layout.observerCount(); observer++) {
             health.add(HOST + ports.health(observer));
         }
         return Map.of(
                 "holdfast.services.region", List.of(HOST + ports.region()),
                 "holdfast.services.health", health,
                 "holdfast.services.failover", List.of(HOST + ports.failover()),
-                "holdfast.services.gateways", gateways());
+                "holdfast.services.gateways", gatewayUrls());
     }
 
-    private List<String> gateways() {
+    private List<String> gatewayUrls() {
         List<String> gateways = new ArrayList<>(List.of(HOST + ports.gatewayControl()));
         for (int region = 1; layout.isMultiRegion() && region <= layout.regions(); region++) {
             gateways.add(HOST + ports.regionalControl(region));
@@ -321,16 +321,16 @@ public final class Services {
     }
 
     /** Gives each process the hashes of all tokens, and the plaintext only of its own, if it calls other services. */
-    private Map<String, Object> access(String service) throws IOException {
+    private Map<String, Object> accessProperties(String service) throws IOException {
         List<Map<String, Object>> tokens = new ArrayList<>();
         for (String scope : List.of(Secrets.ADMIN, Secrets.OPERATE, Secrets.READ)) {
-            tokens.add(token(scope, secrets.hash(scope), scope));
+            tokens.add(tokenProperties(scope, secrets.hash(scope), scope));
         }
-        tokens.add(token(GATEWAY, secrets.hash(GATEWAY), "gateway"));
+        tokens.add(tokenProperties(GATEWAY, secrets.hash(GATEWAY), "gateway"));
         for (String caller : List.of(REGION, FAILOVER)) {
-            tokens.add(token(caller, secrets.hash(caller), "service"));
+            tokens.add(tokenProperties(caller, secrets.hash(caller), "service"));
             for (String scope : List.of("gateway-stats", caller.equals(REGION) ? "host-control" : "node-control")) {
-                tokens.add(token(caller + "." + scope, secrets.derivedHash(caller, scope), scope));
+                tokens.add(tokenProperties(caller + "." + scope, secrets.derivedHash(caller, scope), scope));
             }
         }
         return List.of(REGION, FAILOVER, GATEWAY).contains(service)
@@ -339,7 +339,7 @@ public final class Services {
     }
 
     /** Returns an entry of {@code holdfast.access.tokens}. */
-    public static Map<String, Object> token(String name, String sha256, String scope) {
+    public static Map<String, Object> tokenProperties(String name, String sha256, String scope) {
         return Map.of("name", name, "sha256", sha256, "scopes", List.of(scope));
     }
 

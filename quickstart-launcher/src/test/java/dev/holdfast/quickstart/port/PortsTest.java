@@ -13,11 +13,11 @@ class PortsTest {
 
     @Test
     void addsTheOffsetToEveryPort() {
-        assertThat(new Ports(0).all().stream().map(RequiredPort::port))
+        assertThat(new Ports(0).requiredPorts().stream().map(RequiredPort::port))
                 .containsExactlyInAnyOrder(
                         8080, 8081, 8082, 8083, 8084, 9000, 9101, 9201, 9202, 9203, 9301, 9401, 9402, 9403, 9432, 9441,
                         9442, 9443, 9450, 9451, 9900, 8091, 8092, 9001, 9002, 9411, 9412, 8200, 8300);
-        assertThat(new Ports(1000).all().stream().map(RequiredPort::port))
+        assertThat(new Ports(1000).requiredPorts().stream().map(RequiredPort::port))
                 .containsExactlyInAnyOrder(
                         9080, 9081, 9082, 9083, 9084, 10000, 10101, 10201, 10202, 10203, 10301, 10401, 10402, 10403,
                         10432, 10441, 10442, 10443, 10450, 10451, 10900, 9091, 9092, 10001, 10002, 10411, 10412, 9200,

@@ -123,7 +123,7 @@ class ProcessSupervisorIT {
                 .isInstanceOf(ProcessFailedException.class)
                 .hasMessageContaining("a did not start: it exited with code 3")
                 .hasMessageContaining("the port is gone")
-                .hasMessageContaining(data.log("a").toString());
+                .hasMessageContaining(data.logFile("a").toString());
     }
 
     @Test
@@ -176,7 +176,7 @@ class ProcessSupervisorIT {
     }
 
     private ProcessDefinition definition(String name, String script, boolean autoRestart, String signal) {
-        Path log = data.log(name);
+        Path log = data.logFile(name);
         return new ProcessDefinition(
                 name,
                 1234,
@@ -212,6 +212,6 @@ class ProcessSupervisorIT {
     }
 
     private ProcessDefinition oneShot(String script) throws IOException {
-        return ProcessDefinition.oneShot("a", List.of("/bin/sh", "-c", script), Map.of(), data.log("a"));
+        return ProcessDefinition.oneShot("a", List.of("/bin/sh", "-c", script), Map.of(), data.logFile("a"));
     }
 }

@@ -26,7 +26,7 @@ class CompactRuntimeTest {
 
             CompactRuntime runtime = CompactRuntime.prepare(home, data, true);
 
-            assertThat(runtime.isolate(Services.REGION, Map.of()).settings())
+            assertThat(runtime.toIsolatedService(Services.REGION, Map.of()).settings())
                     .containsEntry("spring.autoconfigure.exclude", "example.Routing");
         }
     }

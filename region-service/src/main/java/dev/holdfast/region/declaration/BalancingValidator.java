@@ -28,7 +28,7 @@ public final class BalancingValidator {
                     "applies only to the CONSISTENT_HASH policy; set that policy or remove this field");
         }
         balancing.regions().ifPresent(regions -> checkRegions(regions, existingResources, violations));
-        boolean hasPrimary = declared.failover().isPresent();
+        boolean hasPrimary = declared.failoverPolicy().isPresent();
         checkRoutes(declared.routes(), hasPrimary, violations);
         List<NodeDeclaration> nodes = declared.nodes();
         for (int i = 0; i < nodes.size(); i++) {
@@ -41,7 +41,7 @@ public final class BalancingValidator {
 
     /** Validates a standalone node declaration against the settings of its cluster. */
     public static void check(NodeDeclaration node, ClusterSettings cluster, Violations violations) {
-        checkTier("", node, cluster.failover().isPresent(), violations);
+        checkTier("", node, cluster.failoverPolicy().isPresent(), violations);
     }
 
     private static void checkConsistentHashConflicts(Balancing balancing, Violations violations) {

@@ -94,7 +94,7 @@ public record ClusterChangePlan(
         }
         return new ClusterChangePlan(
                 existing.map(clusterSnapshot -> clusterSnapshot.cluster().settings()),
-                declared.settings(),
+                declared.toSettings(),
                 added,
                 changed,
                 assumedSynchronized,

@@ -14,7 +14,7 @@ final class DependencyValidator {
     static void check(
             ClusterId id, ClusterDeclaration declared, ExistingResources existingResources, Violations violations) {
         List<ClusterId> dependencies = declared.check().dependsOn();
-        if (!dependencies.isEmpty() && declared.failover().isPresent()) {
+        if (!dependencies.isEmpty() && declared.failoverPolicy().isPresent()) {
             violations.add(
                     FIELD,
                     "applies only to clusters without a primary, because failover "

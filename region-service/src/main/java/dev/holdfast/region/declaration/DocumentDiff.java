@@ -21,7 +21,7 @@ public final class DocumentDiff {
      */
     public static Map<String, Object> between(Map<String, ?> before, Map<String, ?> after) {
         Map<String, Object> changes = new LinkedHashMap<>();
-        collect("", before, after, changes);
+        collectChanges("", before, after, changes);
         return changes;
     }
 
@@ -53,7 +53,7 @@ public final class DocumentDiff {
                 || String.valueOf(value).length() > 40;
     }
 
-    private static void collect(String path, Map<?, ?> before, Map<?, ?> after, Map<String, Object> changes) {
+    private static void collectChanges(String path, Map<?, ?> before, Map<?, ?> after, Map<String, Object> changes) {
         TreeSet<Object> names = new TreeSet<>(Comparator.comparing(String::valueOf));
         names.addAll(before.keySet());
         names.addAll(after.keySet());
@@ -62,14 +62,14 @@ public final class DocumentDiff {
             Object to = after.get(name);
             String fieldPath = path.isEmpty() ? String.valueOf(name) : path + "." + name;
             if (from instanceof Map<?, ?> fromFields && to instanceof Map<?, ?> toFields) {
-                collect(fieldPath, fromFields, toFields, changes);
+                collectChanges(fieldPath, fromFields, toFields, changes);
             } else if (!Objects.equals(from, to)) {
-                changes.put(fieldPath, change(from, to));
+                changes.put(fieldPath, changeEntry(from, to));
             }
         }
     }
 
-    private static Map<String, Object> change(@Nullable Object from, @Nullable Object to) {
+    private static Map<String, Object> changeEntry(@Nullable Object from, @Nullable Object to) {
         Map<String, Object> change = new LinkedHashMap<>();
         if (from != null) {
             change.put("from", from);

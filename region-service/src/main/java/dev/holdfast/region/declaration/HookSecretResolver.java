@@ -65,7 +65,7 @@ public final class HookSecretResolver {
             Optional<WebhookSettings> declared, Optional<ClusterSettings> stored, Violations violations) {
         Optional<WebhookSettings> before = stored.flatMap(ClusterSettings::webhook);
         return declared.map(settings -> settings.with(
-                        resolve("webhook.hooks", settings.hooks(), before.map(WebhookSettings::failover), violations)))
+                        resolve("webhook.hooks", settings.hooks(), before.map(WebhookSettings::toFailoverPolicy), violations)))
                 .map(settings -> resolveSharedSecret(settings, before, violations));
     }
 

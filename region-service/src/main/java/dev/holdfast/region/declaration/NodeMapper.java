@@ -30,7 +30,7 @@ public final class NodeMapper {
                 declaration.zone(),
                 declaration.address(),
                 declaration.weight(),
-                declaration.failover(),
+                declaration.toFailoverTraits(),
                 declaration.labels(),
                 before,
                 synchronizedIn,

@@ -64,7 +64,7 @@ public final class PrimaryValidator {
             checkKind(
                     "webhook",
                     existing.routesToPrimaryOnly(),
-                    declared.webhook().isPresent() && declared.failover().isPresent(),
+                    declared.webhook().isPresent() && declared.failoverPolicy().isPresent(),
                     violations);
         }
     }

@@ -45,10 +45,10 @@ public final class Violations {
         }
         ProblemCode code = invalid.isEmpty() ? conflicts.keySet().iterator().next() : ProblemCode.VALIDATION_FAILED;
         throw new ProblemException(
-                code, detail(all), all.stream().limit(MAX_REPORTED).toList());
+                code, summarize(all), all.stream().limit(MAX_REPORTED).toList());
     }
 
-    private static String detail(List<FieldError> all) {
+    private static String summarize(List<FieldError> all) {
         if (all.size() == 1) {
             return all.getFirst().field() + ": " + all.getFirst().message();
         }

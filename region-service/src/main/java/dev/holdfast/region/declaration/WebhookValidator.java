@@ -41,7 +41,7 @@ final class WebhookValidator {
         HookValidator.checkUrl("webhook.promote", settings.promote(), EXAMPLE_URL, violations);
         settings.verify().ifPresent(url -> HookValidator.checkUrl("webhook.verify", url, EXAMPLE_URL, violations));
         settings.rejoin().ifPresent(url -> HookValidator.checkUrl("webhook.rejoin", url, EXAMPLE_URL, violations));
-        HookValidator.check("webhook", settings.failover(), violations);
+        HookValidator.check("webhook", settings.toFailoverPolicy(), violations);
         boolean hasFence = settings.fence().isPresent();
         Duration limit =
                 hasFence ? settings.timing().fence() : settings.timing().promote();

@@ -52,7 +52,7 @@ final class DiscoveryReconciler implements Reconciler<ClusterId>, AutoCloseable 
             Duration interval) {
         this.state = state;
         this.interval = interval;
-        this.controller = runtime.controller(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
+        this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
         this.watches = List.copyOf(watches.apply(controller::wake));
     }
 

@@ -34,18 +34,18 @@ final class EndpointSliceWatcher implements AutoCloseable {
         ResourceEventHandler<EndpointSlice> handler = new ResourceEventHandler<>() {
             @Override
             public void onAdd(EndpointSlice slice) {
-                cluster(slice).ifPresent(onChange);
+                clusterOf(slice).ifPresent(onChange);
             }
 
             @Override
             public void onUpdate(EndpointSlice before, EndpointSlice after) {
-                cluster(before).ifPresent(onChange);
-                cluster(after).ifPresent(onChange);
+                clusterOf(before).ifPresent(onChange);
+                clusterOf(after).ifPresent(onChange);
             }
 
             @Override
             public void onDelete(EndpointSlice slice, boolean finalStateUnknown) {
-                cluster(slice).ifPresent(onChange);
+                clusterOf(slice).ifPresent(onChange);
             }
         };
         var endpointSlices = client.discovery().v1().endpointSlices();
@@ -89,7 +89,7 @@ final class EndpointSliceWatcher implements AutoCloseable {
                 .toList());
     }
 
-    private static Optional<ClusterId> cluster(EndpointSlice slice) {
+    private static Optional<ClusterId> clusterOf(EndpointSlice slice) {
         try {
             return Optional.ofNullable(slice.getMetadata().getLabels().get(KubernetesLabels.NODES_OF))
                     .map(ClusterId::new);

@@ -44,7 +44,7 @@ class EvacuationConfiguration {
             RestClient.Builder builder, ServiceDirectory services, AccessSettings access, ExecutorService regionCalls) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
         return new RegionTrafficPoller(
-                clients.byAddress(RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT),
+                clients.clientsByAddress(RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT),
                 services.isConfigured(ServiceId.GATEWAYS),
                 regionCalls,
                 System::nanoTime);
@@ -56,7 +56,7 @@ class EvacuationConfiguration {
             ClusterStateReplica replica,
             RegionTrafficPoller traffic,
             EvacuationSettings settings) {
-        return new RegionMonitor(store, replica::state, traffic, settings.limits());
+        return new RegionMonitor(store, replica::state, traffic, settings.toThresholds());
     }
 
     @Bean
@@ -71,7 +71,7 @@ class EvacuationConfiguration {
             EvacuationSettings settings) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
         SwitchoverRequester switchovers = new SwitchoverRequester(
-                clients.replicas(PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT),
+                clients.replicatedClient(PrimariesApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT),
                 regionCalls,
                 System::nanoTime);
         Controller<RegionId> controller =

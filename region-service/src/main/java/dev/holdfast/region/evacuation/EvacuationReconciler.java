@@ -93,7 +93,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         this.monitor = monitor;
         this.switchovers = switchovers;
         this.settings = settings;
-        this.controller = runtime.controller(new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval()), this);
+        this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval()), this);
     }
 
     Controller<RegionId> controller() {
@@ -168,7 +168,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
     public void release(RegionId region) {
         failingSince.remove(region);
         skipReasons.remove(region);
-        switchovers.forget(region);
+        switchovers.clearAttempts(region);
     }
 
     private void handleFailure(
@@ -177,7 +177,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
             RegionMonitor.Observation observed,
             ReconcileContext context) {
         Instant since = failure.since().orElseGet(() -> failingSince.computeIfAbsent(region, _ -> observed.now()));
-        boolean isOff = observed.control(region).state() == ControlState.OFF;
+        boolean isOff = observed.controlSetting(region).state() == ControlState.OFF;
         if (isOff || observed.now().isBefore(since.plus(settings.failedAfter()))) {
             return;
         }
@@ -190,7 +190,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 .map(LoadHistory::previous)
                 .orElse(RegionLoads.UNKNOWN);
         EvacuationImpact impact = ImpactEstimator.estimate(region, observed.state(), previous);
-        Optional<String> rejection = context.change(change -> hasActiveEvacuation(change, region)
+        Optional<String> rejection = context.changeStore(change -> hasActiveEvacuation(change, region)
                 ? Optional.<String>empty()
                 : RoutingControlService.set(change, region, ControlSetting.OFF, ACTOR, failure.reason())
                         .or(() -> {
@@ -248,7 +248,7 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
             return;
         }
 
-        context.change(change -> change.record(JournalEntry.of(
+        context.changeStore(change -> change.record(JournalEntry.of(
                         EventType.REGION_FAILOVER_SKIPPED,
                         ACTOR,
                         "Region " + region + " failed but remains in service: " + reason)
@@ -262,12 +262,12 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         EvacuationSnapshot snapshot = snapshot(running, observed);
         EvacuationDecider.Decision decision = EvacuationDecider.decide(snapshot);
         if (!decision.next().equals(running)) {
-            context.change(change -> isStored(change, running) ? persistDecision(change, running, decision) : running);
+            context.changeStore(change -> isStored(change, running) ? persistDecision(change, running, decision) : running);
         }
         decision.switchovers().stream()
                 .filter(cluster -> isSteady(cluster, observed.state()))
                 .forEach(cluster -> switchovers.requestSwitchover(
-                        running.region(), cluster, candidates(cluster, running.region(), observed.state())));
+                        running.region(), cluster, switchoverCandidates(cluster, running.region(), observed.state())));
     }
 
     /** Returns whether the cluster has a primary with no failover or switchover in progress. */
@@ -283,18 +283,18 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         return new EvacuationSnapshot(
                 observed.now(),
                 running,
-                observed.control(region),
+                observed.controlSetting(region),
                 observed.health(region),
                 observed.hasOtherHealthyRegion(region),
                 observed.loads(),
                 monitor.unreadyApplications(running, observed.state()),
                 ImpactEstimator.primariesIn(region, observed.state()).stream()
                         .filter(cluster ->
-                                !candidates(cluster, region, observed.state()).isEmpty())
+                                !switchoverCandidates(cluster, region, observed.state()).isEmpty())
                         .toList());
     }
 
-    private static List<NodeId> candidates(ClusterId cluster, RegionId region, ClusterState state) {
+    private static List<NodeId> switchoverCandidates(ClusterId cluster, RegionId region, ClusterState state) {
         return Optional.ofNullable(state.clusters().get(cluster))
                 .map(clusterSnapshot -> SwitchoverRequester.candidates(clusterSnapshot, region))
                 .orElse(List.of());
@@ -311,6 +311,6 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 .flatMap(control -> RoutingControlService.set(change, running.region(), control, ACTOR, next.status()));
         Evacuation result =
                 blocker.map(reason -> running.withStatus("blocked: " + reason)).orElse(next);
-        return result.equals(running) ? running : EvacuationService.put(change, result, ACTOR, result.status());
+        return result.equals(running) ? running : EvacuationService.saveAndJournal(change, result, ACTOR, result.status());
     }
 }

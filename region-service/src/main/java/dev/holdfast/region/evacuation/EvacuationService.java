@@ -92,7 +92,7 @@ final class EvacuationService {
         Map<String, Object> eventDetails = new HashMap<>(Map.of(
                 "evacuation", evacuation.id().value(),
                 "phase", evacuation.phase().name(),
-                "moved", evacuation.moved(),
+                "moved", evacuation.movedPercent(),
                 "overloaded", impact.overloaded(),
                 "withoutRedundancy", impact.withoutRedundancy()));
         impact.share().ifPresent(share -> {
@@ -102,7 +102,7 @@ final class EvacuationService {
         return eventDetails;
     }
 
-    static Evacuation put(StateChange change, Evacuation next, String actor, String message) {
+    static Evacuation saveAndJournal(StateChange change, Evacuation next, String actor, String message) {
         EventType type = next.hasEnded() ? EventType.EVACUATION_ENDED : EventType.EVACUATION_CHANGED;
         change.record(JournalEntry.of(type, actor, next.id() + ": " + message)
                 .about(next.region())
@@ -117,7 +117,7 @@ final class EvacuationService {
      */
     ResponseEntity<?> start(StateChange change, RegionId region, EvacuationRequest request, EvacuationImpact impact) {
         if (change.region(region).isEmpty()) {
-            throw RegionService.notFound(region);
+            throw RegionService.notFoundProblem(region);
         }
         EvacuationPlan plan = request.plan().orElse(EvacuationPlan.DEFAULT);
         Violations violations = documentProcessor.validate(request);
@@ -190,13 +190,13 @@ final class EvacuationService {
         if (next.equals(evacuation)) {
             return acceptedResponse(evacuation);
         }
-        if (action == EvacuationAction.ABORT && evacuation.moved() > 0) {
+        if (action == EvacuationAction.ABORT && evacuation.movedPercent() > 0) {
             RoutingControlService.set(change, evacuation.region(), ControlSetting.on(FULL_SHARE), caller, why)
                     .ifPresent(violation -> {
                         throw new ProblemException(ProblemCode.SAFETY_RULE_VIOLATED, violation);
                     });
         }
-        return acceptedResponse(put(change, next, caller, why));
+        return acceptedResponse(saveAndJournal(change, next, caller, why));
     }
 
     /** Returns 202 Accepted with a {@code Location} header at which the client can track progress. */

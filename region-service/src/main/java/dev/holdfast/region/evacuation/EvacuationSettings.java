@@ -43,7 +43,7 @@ public record EvacuationSettings(
         }
     }
 
-    RegionHealth.Thresholds limits() {
+    RegionHealth.Thresholds toThresholds() {
         return new RegionHealth.Thresholds(downPercent, errorPercent);
     }
 

@@ -40,7 +40,7 @@ public record EvacuationView(
                 evacuation.region(),
                 evacuation.cause(),
                 evacuation.phase(),
-                evacuation.moved(),
+                evacuation.movedPercent(),
                 evacuation.paused(),
                 evacuation.status(),
                 evacuation.since(),

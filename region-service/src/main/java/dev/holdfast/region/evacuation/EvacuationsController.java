@@ -71,8 +71,8 @@ class EvacuationsController {
     RegionHealthView health(@PathVariable RegionId region) {
         RegionMonitor.Observation observed = monitor.observe();
         RegionHealth health =
-                Optional.ofNullable(observed.health().get(region)).orElseThrow(() -> RegionService.notFound(region));
-        ControlSetting control = observed.control(region);
+                Optional.ofNullable(observed.health().get(region)).orElseThrow(() -> RegionService.notFoundProblem(region));
+        ControlSetting control = observed.controlSetting(region);
         return new RegionHealthView(
                 region,
                 control.state(),

@@ -65,7 +65,7 @@ final class RegionMonitor {
 
             RegionLoads loads) {
 
-        ControlSetting control(RegionId region) {
+        ControlSetting controlSetting(RegionId region) {
             return ControlSetting.of(Optional.ofNullable(controls.get(region)));
         }
 
@@ -79,7 +79,7 @@ final class RegionMonitor {
             return health.values().stream()
                     .anyMatch(other -> !other.region().equals(region)
                             && other.canServe()
-                            && control(other.region()).state() == ControlState.ON);
+                            && controlSetting(other.region()).state() == ControlState.ON);
         }
     }
 
@@ -87,7 +87,7 @@ final class RegionMonitor {
     Sample sample() {
         traffic.poll();
         ClusterState current = state.get();
-        TrafficRates rates = traffic.traffic();
+        TrafficRates rates = traffic.trafficRates();
         return new Sample(
                 current.revision(),
                 health(new RegionHealth.Evidence(current, List.of(), List.of(), rates)),
@@ -114,7 +114,7 @@ final class RegionMonitor {
     }
 
     private Observation buildObservation(ClusterState clusterState, StateView view) {
-        TrafficRates now = traffic.traffic();
+        TrafficRates now = traffic.trafficRates();
         Map<RegionId, RegionHealth> health =
                 health(new RegionHealth.Evidence(clusterState, view.observers(), view.opinionsOnSuspectNodes(), now));
         Map<RegionId, RoutingControl> controls = view.routingControls().stream()

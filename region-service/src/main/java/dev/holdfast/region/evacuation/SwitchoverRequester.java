@@ -91,7 +91,7 @@ final class SwitchoverRequester {
     }
 
     /** Discards the request history of an evacuation. */
-    void forget(RegionId region) {
+    void clearAttempts(RegionId region) {
         attempts.remove(region);
     }
 }

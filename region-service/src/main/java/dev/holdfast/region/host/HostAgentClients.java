@@ -22,6 +22,6 @@ public final class HostAgentClients {
 
     public HostApi clientFor(Endpoint agent) {
         return agents.computeIfAbsent(
-                agent, address -> clients.service(HostApi.class, URI.create("http://" + address), responseTimeout));
+                agent, address -> clients.newClient(HostApi.class, URI.create("http://" + address), responseTimeout));
     }
 }

@@ -19,7 +19,7 @@ class JournalConfiguration {
 
     @Bean
     MeterBinder journalStreamCount(JournalStreamManager manager) {
-        return registry -> Gauge.builder("holdfast.journal.streams", manager, JournalStreamManager::count)
+        return registry -> Gauge.builder("holdfast.journal.streams", manager, JournalStreamManager::openStreamCount)
                 .description("Number of open journal streams on this replica")
                 .register(registry);
     }

@@ -97,7 +97,7 @@ final class JournalStream {
 
     private void sendNewEvents() throws IOException, InterruptedException {
         try {
-            Revision newest = store.awaitChangeAfter(position, untilHeartbeat());
+            Revision newest = store.awaitChangeAfter(position, timeUntilHeartbeat());
             if (hasEnded()) {
                 return;
             }
@@ -108,12 +108,12 @@ final class JournalStream {
             ended.await(STORE_RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
         // A heartbeat is also due when events keep arriving but the filter excludes all of them.
-        if (!untilHeartbeat().isPositive()) {
+        if (!timeUntilHeartbeat().isPositive()) {
             sendHeartbeat();
         }
     }
 
-    private Duration untilHeartbeat() {
+    private Duration timeUntilHeartbeat() {
         return settings.heartbeat().minusNanos(nanoClock.getAsLong() - sentAt);
     }
 

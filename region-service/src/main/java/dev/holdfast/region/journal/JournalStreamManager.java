@@ -71,7 +71,7 @@ final class JournalStreamManager implements SmartLifecycle {
     }
 
     /** Returns the number of open streams. */
-    int count() {
+    int openStreamCount() {
         return open.size();
     }
 

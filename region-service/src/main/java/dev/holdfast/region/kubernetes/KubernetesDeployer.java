@@ -187,7 +187,7 @@ public final class KubernetesDeployer implements AutoCloseable {
                     .withLabels(KubernetesLabels.MANAGED_BY_HOLDFAST)
                     .list()
                     .getItems()
-                    .forEach(deployment -> key(deployment).ifPresent(key -> existing.put(key, deployment)));
+                    .forEach(deployment -> releaseKey(deployment).ifPresent(key -> existing.put(key, deployment)));
             target.logOnChange(api, "");
             Map<ReleaseKey, ObservedPods> observed = new HashMap<>();
             for (DesiredPods each : desired) {
@@ -219,7 +219,7 @@ public final class KubernetesDeployer implements AutoCloseable {
         }
     }
 
-    private static Optional<ReleaseKey> key(Deployment deployment) {
+    private static Optional<ReleaseKey> releaseKey(Deployment deployment) {
         Map<String, String> labels = deployment.getMetadata().getLabels();
         String application = labels.get(KubernetesLabels.APPLICATION);
         String release = labels.get(KubernetesLabels.RELEASE);

@@ -106,15 +106,15 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             chart.forEach(Generator::requireSupported);
             Deployment deployment =
                     withPodDefaults(deployments.stream().findFirst().orElseGet(this::containerDeployment));
-            ContainerPort port = port(deployment);
+            ContainerPort port = containerPort(deployment);
             List<HasMetadata> others = new ArrayList<>();
             chart.stream()
                     .filter(object -> !(object instanceof Deployment))
                     .map(this::withOwnershipLabels)
                     .forEach(others::add);
             Stream.concat(
-                            Stream.of(service(port), disruptionBudget(), networkPolicy(port)),
-                            autoscaler(deployment).stream())
+                            Stream.of(buildService(port), buildDisruptionBudget(), buildNetworkPolicy(port)),
+                            buildAutoscaler(deployment).stream())
                     .filter(object -> others.stream().noneMatch(other -> hasSameKindAndName(object, other)))
                     .toList()
                     .forEach(others::add);
@@ -139,7 +139,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     && one.getMetadata().getName().equals(other.getMetadata().getName());
         }
 
-        private ObjectMeta metadata(String name) {
+        private ObjectMeta buildMetadata(String name) {
             return new ObjectMetaBuilder()
                     .withName(name)
                     .addToLabels(KubernetesLabels.MANAGED_BY_HOLDFAST)
@@ -180,7 +180,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .withContainerPort(container.port())
                     .endPort()
                     .withResources(
-                            resources(new ResourceRequirements(), new Resources(container.cpu(), container.memory())))
+                            mergeResources(new ResourceRequirements(), new Resources(container.cpu(), container.memory())))
                     .endContainer()
                     .endSpec()
                     .endTemplate()
@@ -188,7 +188,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .build();
         }
 
-        private static ResourceRequirements resources(ResourceRequirements before, Resources desired) {
+        private static ResourceRequirements mergeResources(ResourceRequirements before, Resources desired) {
             ResourceRequirementsBuilder after = new ResourceRequirementsBuilder(before);
             desired.cpu().ifPresent(cpu -> after.addToRequests("cpu", new Quantity(cpu)));
             desired.memory()
@@ -202,12 +202,12 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
          * preserved.
          */
         private Deployment withPodDefaults(Deployment deployment) {
-            ContainerPort port = port(deployment);
+            ContainerPort port = containerPort(deployment);
             long drain = spec.cluster().drainTimeout().toSeconds();
             var pod = deployment.getSpec().getTemplate().getSpec();
             ContainerBuilder first = new ContainerBuilder(pod.getContainers().getFirst());
             first.withEnv(environment(first.buildEnv(), port.getContainerPort()));
-            first.withResources(resources(
+            first.withResources(mergeResources(
                     Optional.ofNullable(first.buildResources()).orElseGet(ResourceRequirements::new),
                     spec.application().resourcesIn(pods.region())));
             if (!first.hasLifecycle() && drain > 0) {
@@ -244,7 +244,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
                     .build();
         }
 
-        private static ContainerPort port(Deployment deployment) {
+        private static ContainerPort containerPort(Deployment deployment) {
             return deployment.getSpec().getTemplate().getSpec().getContainers().stream()
                     .flatMap(
                             container -> Stream.ofNullable(container.getPorts()).flatMap(List::stream))
@@ -286,9 +286,9 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         }
 
         /** Returns the headless Service whose endpoints are discovered as nodes. */
-        private HasMetadata service(ContainerPort port) {
+        private HasMetadata buildService(ContainerPort port) {
             return new ServiceBuilder()
-                    .withMetadata(new ObjectMetaBuilder(metadata(pods.name() + "-nodes"))
+                    .withMetadata(new ObjectMetaBuilder(buildMetadata(pods.name() + "-nodes"))
                             .addToLabels(
                                     KubernetesLabels.NODES_OF,
                                     pods.application().value())
@@ -305,11 +305,11 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         }
 
         /** Always allows at least one disruption, so that Kubernetes nodes can be drained. */
-        private HasMetadata disruptionBudget() {
+        private HasMetadata buildDisruptionBudget() {
             int unavailable =
                     Math.max(1, spec.application().rollout().strategy().maxUnavailable());
             return new PodDisruptionBudgetBuilder()
-                    .withMetadata(metadata(pods.name()))
+                    .withMetadata(buildMetadata(pods.name()))
                     .withNewSpec()
                     .withMaxUnavailable(new IntOrString(unavailable))
                     .withNewSelector()
@@ -320,14 +320,14 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
         }
 
         /** Allows ingress only to the application port and the health check port. */
-        private HasMetadata networkPolicy(ContainerPort port) {
+        private HasMetadata buildNetworkPolicy(ContainerPort port) {
             List<Integer> open = Stream.concat(
                             Stream.of(port.getContainerPort()),
                             spec.cluster().check().forRegion(pods.region()).port().stream())
                     .distinct()
                     .toList();
             var policy = new NetworkPolicyBuilder()
-                    .withMetadata(metadata(pods.name()))
+                    .withMetadata(buildMetadata(pods.name()))
                     .withNewSpec()
                     .withNewPodSelector()
                     .withMatchLabels(KubernetesLabels.forRelease(pods))
@@ -341,7 +341,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             return policy.endIngress().endSpec().build();
         }
 
-        private Optional<HasMetadata> autoscaler(Deployment deployment) {
+        private Optional<HasMetadata> buildAutoscaler(Deployment deployment) {
             ApplicationSettings.RegionSettings regional =
                     spec.application().regions().get(pods.region());
             if (spec.autoscalerMinReplicas().isEmpty() || regional == null) {
@@ -349,7 +349,7 @@ record ReleaseManifests(Deployment deployment, List<HasMetadata> others) {
             }
             Scaling scaling = regional.scaling().orElseThrow();
             return Optional.of(new HorizontalPodAutoscalerBuilder()
-                    .withMetadata(metadata(pods.name()))
+                    .withMetadata(buildMetadata(pods.name()))
                     .withNewSpec()
                     .withNewScaleTargetRef(
                             "apps/v1", "Deployment", deployment.getMetadata().getName())

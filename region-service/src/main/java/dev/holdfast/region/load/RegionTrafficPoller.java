@@ -82,7 +82,7 @@ public final class RegionTrafficPoller {
         long now = nanoClock.getAsLong();
         Map<RegionPair, RegionMatrixView.Link> links = new TreeMap<>();
         samples.values().stream()
-                .flatMap(gateway -> gateway.newest(now).stream())
+                .flatMap(gateway -> gateway.newestReport(now).stream())
                 .filter(report -> !report.global())
                 .forEach(report -> report.region()
                         .ifPresent(from -> report.distances().stream()
@@ -117,7 +117,7 @@ public final class RegionTrafficPoller {
     }
 
     /** Returns the traffic over the last sampling window. */
-    public TrafficRates traffic() {
+    public TrafficRates trafficRates() {
         long now = nanoClock.getAsLong();
         Map<ClusterId, Map<RegionId, ResponseRate>> byRegional = new HashMap<>();
         Map<RegionId, ResponseRate> byGlobal = new HashMap<>();

@@ -41,12 +41,12 @@ final class TrafficSamples {
     synchronized void add(long nanos, GatewayTrafficView report) {
         samples.addLast(new Sample(nanos, report));
         // Retain one sample from before the window, so that rates cover the entire window.
-        while (samples.size() > 2 && isOutsideWindow(second(), nanos)) {
+        while (samples.size() > 2 && isOutsideWindow(secondOldestSample(), nanos)) {
             samples.removeFirst();
         }
     }
 
-    private Sample second() {
+    private Sample secondOldestSample() {
         Iterator<Sample> each = samples.iterator();
         each.next();
         return each.next();
@@ -73,7 +73,7 @@ final class TrafficSamples {
     }
 
     /** Returns the latest report, or empty if it is older than the window. */
-    synchronized Optional<GatewayTrafficView> newest(long now) {
+    synchronized Optional<GatewayTrafficView> newestReport(long now) {
         return samples.isEmpty() || isOutsideWindow(samples.getLast(), now)
                 ? Optional.empty()
                 : Optional.of(samples.getLast().report());
@@ -96,12 +96,12 @@ final class TrafficSamples {
         Map<CounterKey, ResponseRate> rates = new HashMap<>();
         for (GatewayTrafficView.Forwarded counters : last.report().forwarded()) {
             CounterKey key = new CounterKey(counters.cluster(), counters.region());
-            rates.put(key, rate(counters, before.get(key), seconds));
+            rates.put(key, rateBetween(counters, before.get(key), seconds));
         }
         return rates;
     }
 
-    private static ResponseRate rate(
+    private static ResponseRate rateBetween(
             GatewayTrafficView.Forwarded now, GatewayTrafficView.@Nullable Forwarded before, double seconds) {
         // A counter that has decreased indicates a gateway restart.
         GatewayTrafficView.Forwarded base =

@@ -40,15 +40,15 @@ final class RegionLinkMetrics {
     }
 
     private void registerGauges(List<RegionId> regions) {
-        latency.register(rows(
+        latency.register(toGaugeRows(
                 regions,
                 link -> link.latency()
                         .map(time -> time.toNanos() / NANOS_PER_SECOND)
                         .orElse(Double.NaN)));
-        loss.register(rows(regions, RegionMatrixView.Link::lossPercent));
+        loss.register(toGaugeRows(regions, RegionMatrixView.Link::lossPercent));
     }
 
-    private List<MultiGauge.Row<?>> rows(List<RegionId> regions, ToDoubleFunction<RegionMatrixView.Link> value) {
+    private List<MultiGauge.Row<?>> toGaugeRows(List<RegionId> regions, ToDoubleFunction<RegionMatrixView.Link> value) {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         for (RegionId from : regions) {
             for (RegionId to : regions) {

@@ -37,6 +37,6 @@ class RegionMatrixConfiguration {
                 store,
                 replica::state,
                 traffic,
-                clients.replicas(ReplicationApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT));
+                clients.replicatedClient(ReplicationApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT));
     }
 }

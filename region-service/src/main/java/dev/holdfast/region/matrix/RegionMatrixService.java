@@ -57,7 +57,7 @@ final class RegionMatrixService {
         return new RegionMatrixView(
                 traffic.links(),
                 store.read(view -> reachability(clusterState, view.observers(), view.opinionsOnSuspectNodes())),
-                replication(clusterState));
+                queryReplication(clusterState));
     }
 
     /**
@@ -83,7 +83,7 @@ final class RegionMatrixService {
                     return new RegionMatrixView.Reachability(
                             observer.id(),
                             observer.location(),
-                            observer.votes(),
+                            observer.canVote(),
                             region,
                             Math.toIntExact(nodes.getOrDefault(region, 0L)),
                             Math.toIntExact(down));
@@ -92,7 +92,7 @@ final class RegionMatrixService {
     }
 
     /** Queries the multi-region PostgreSQL clusters sequentially, and omits those for which the query fails. */
-    private List<ReplicationView> replication(ClusterState clusterState) {
+    private List<ReplicationView> queryReplication(ClusterState clusterState) {
         return clusterState.clusters().values().stream()
                 .filter(clusterSnapshot ->
                         clusterSnapshot.cluster().settings().postgresql().isPresent())
@@ -103,11 +103,11 @@ final class RegionMatrixService {
                         > 1)
                 .map(clusterSnapshot -> clusterSnapshot.cluster().id())
                 .sorted()
-                .flatMap(cluster -> replication(cluster).stream())
+                .flatMap(cluster -> queryReplication(cluster).stream())
                 .toList();
     }
 
-    private Optional<ReplicationView> replication(ClusterId cluster) {
+    private Optional<ReplicationView> queryReplication(ClusterId cluster) {
         try {
             return Optional.of(failover.call(api -> api.replication(cluster)));
         } catch (RestClientException e) {

@@ -36,7 +36,7 @@ public final class DocumentProcessor {
     public Violations validate(Object document) {
         Violations violations = new Violations();
         validator.validate(document).stream()
-                .map(violation -> new FieldError(path(violation), violation.getMessage()))
+                .map(violation -> new FieldError(fieldPath(violation), violation.getMessage()))
                 .sorted(Comparator.comparing(FieldError::field).thenComparing(FieldError::message))
                 .forEach(error -> violations.add(error.field(), error.message()));
         return violations;
@@ -66,7 +66,7 @@ public final class DocumentProcessor {
         return mapper.convertValue(document, FIELD_MAP_TYPE);
     }
 
-    private static String path(ConstraintViolation<?> violation) {
+    private static String fieldPath(ConstraintViolation<?> violation) {
         StringBuilder path = new StringBuilder();
         for (Path.Node node : violation.getPropertyPath()) {
             if (node.isInIterable()) {

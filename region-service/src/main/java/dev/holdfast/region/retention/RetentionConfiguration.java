@@ -13,6 +13,6 @@ class RetentionConfiguration {
 
     @Bean
     Controller<?> retentionController(ReconcilerRuntime runtime, StoreRetention store, RetentionSettings settings) {
-        return runtime.controller(RetentionReconciler.OPTIONS, new RetentionReconciler(store, settings));
+        return runtime.newController(RetentionReconciler.OPTIONS, new RetentionReconciler(store, settings));
     }
 }

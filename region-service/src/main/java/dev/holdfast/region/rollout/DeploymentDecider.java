@@ -105,24 +105,24 @@ public final class DeploymentDecider {
      */
     private static List<RegionId> regionsToStart(DeploymentSnapshot snapshot) {
         Map<RegionId, Rollout> rollouts = snapshot.deployment().regions();
-        for (List<RegionId> planned : waves(snapshot.deployment())) {
+        for (List<RegionId> planned : regionWaves(snapshot.deployment())) {
             List<RegionId> wave = planned.stream()
-                    .filter(region -> !isIdle(snapshot, region, rollout(rollouts, region)))
+                    .filter(region -> !isIdle(snapshot, region, requireRollout(rollouts, region)))
                     .toList();
             List<RegionId> waiting = wave.stream()
-                    .filter(region -> rollout(rollouts, region).phase() == Rollout.Phase.WAITING)
+                    .filter(region -> requireRollout(rollouts, region).phase() == Rollout.Phase.WAITING)
                     .toList();
             if (!waiting.isEmpty()) {
                 return waiting;
             }
-            if (!wave.stream().allMatch(region -> hasBaked(snapshot, region, rollout(rollouts, region)))) {
+            if (!wave.stream().allMatch(region -> hasBaked(snapshot, region, requireRollout(rollouts, region)))) {
                 return List.of();
             }
         }
         return List.of();
     }
 
-    private static Rollout rollout(Map<RegionId, Rollout> rollouts, RegionId region) {
+    private static Rollout requireRollout(Map<RegionId, Rollout> rollouts, RegionId region) {
         return Objects.requireNonNull(
                 rollouts.get(region), "a wave contains a region that is not part of the deployment");
     }
@@ -148,7 +148,7 @@ public final class DeploymentDecider {
     }
 
     /** Returns the planned waves, followed by one wave with all regions that the plan does not list. */
-    static List<List<RegionId>> waves(Deployment deployment) {
+    static List<List<RegionId>> regionWaves(Deployment deployment) {
         Collection<RegionId> all = new TreeMap<>(deployment.regions()).keySet();
         List<List<RegionId>> planned = deployment.plan().waves().stream()
                 .map(wave -> wave.stream().filter(all::contains).toList())
@@ -162,7 +162,7 @@ public final class DeploymentDecider {
     private static Optional<String> newFailure(Deployment before, Map<RegionId, Rollout> after) {
         return after.entrySet().stream()
                 .filter(region ->
-                        rollout(before.regions(), region.getKey()).failure().isEmpty())
+                        requireRollout(before.regions(), region.getKey()).failure().isEmpty())
                 .flatMap(region -> region.getValue().failure().stream()
                         .map(reason -> "rollout in region " + region.getKey() + " failed: " + reason))
                 .findFirst();

@@ -50,12 +50,12 @@ final class InstanceScheduler {
      * the fewest of them, then the least loaded host. Returns empty if no host has free capacity.
      */
     Optional<Assignment> assign(ClusterId application, RegionId region) {
-        Map<HostId, Long> perHost = count(allocations, PortAllocation::host);
+        Map<HostId, Long> perHost = countBy(allocations, PortAllocation::host);
         List<PortAllocation> own = allocations.stream()
                 .filter(port -> port.application().equals(application))
                 .toList();
-        Map<HostId, Long> ownPerHost = count(own, PortAllocation::host);
-        Map<ZoneId, Long> ownPerZone = count(
+        Map<HostId, Long> ownPerHost = countBy(own, PortAllocation::host);
+        Map<ZoneId, Long> ownPerZone = countBy(
                 own.stream().filter(port -> zones.containsKey(port.host())).toList(),
                 port -> Objects.requireNonNull(zones.get(port.host())));
         return hosts.stream()
@@ -63,14 +63,14 @@ final class InstanceScheduler {
                 .min(Comparator.comparing((Host host) -> ownPerZone.getOrDefault(host.zone(), 0L))
                         .thenComparing(host -> ownPerHost.getOrDefault(host.id(), 0L))
                         .thenComparing(host -> perHost.getOrDefault(host.id(), 0L)))
-                .map(host -> new Assignment(host, freePort(host)))
+                .map(host -> new Assignment(host, findFreePort(host)))
                 .map(assignment -> {
                     allocations.add(new PortAllocation(assignment.host().id(), assignment.port(), application));
                     return assignment;
                 });
     }
 
-    private int freePort(Host host) {
+    private int findFreePort(Host host) {
         Set<Integer> usedPorts = allocations.stream()
                 .filter(port -> port.host().equals(host.id()))
                 .map(PortAllocation::port)
@@ -82,7 +82,7 @@ final class InstanceScheduler {
                 .orElseThrow();
     }
 
-    private static <K> Map<K, Long> count(List<PortAllocation> ports, Function<PortAllocation, K> by) {
+    private static <K> Map<K, Long> countBy(List<PortAllocation> ports, Function<PortAllocation, K> by) {
         Map<K, Long> counts = new HashMap<>();
         ports.forEach(port -> counts.merge(by.apply(port), 1L, Long::sum));
         return counts;

@@ -79,7 +79,7 @@ final class PodSetPlanner {
                 .isEmpty()) {
             return OptionalInt.empty();
         }
-        return OptionalInt.of(observed(pods)
+        return OptionalInt.of(observedPods(pods)
                 .filter(status -> status.exists() && status.replicas() > 0)
                 .map(ObservedPods::replicas)
                 .orElse(pods.replicas()));
@@ -95,10 +95,10 @@ final class PodSetPlanner {
                 .map(this::autoscaledReplicas)
                 .flatMapToInt(OptionalInt::stream)
                 .findFirst()
-                .orElseGet(() -> application.settings().nodesIn(region));
+                .orElseGet(() -> application.settings().nodeCountIn(region));
     }
 
-    private Optional<ObservedPods> observed(PodSet pods) {
+    private Optional<ObservedPods> observedPods(PodSet pods) {
         return Optional.ofNullable(
                 snapshot.observed().pods().getOrDefault(pods.region(), Map.of()).get(pods.release()));
     }
@@ -107,7 +107,7 @@ final class PodSetPlanner {
         return snapshot.clusterSnapshot().stream()
                 .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
                 .filter(node -> node.region().equals(pods.region())
-                        && node.release()
+                        && node.releaseNumber()
                                 .filter(release -> release == pods.release())
                                 .isPresent())
                 .toList();
@@ -151,7 +151,7 @@ final class PodSetPlanner {
     }
 
     /** Increases the replica count of a release. */
-    void add(RegionId region, long release, int count) {
+    void addReplicas(RegionId region, long release, int count) {
         sets.merge(
                 new Key(region, release),
                 new PodSet(snapshot.cluster(), region, release, count, Set.of(), Revision.NONE),
@@ -159,7 +159,7 @@ final class PodSetPlanner {
     }
 
     /** Reduces the replica counts, and marks the given nodes to be removed first. */
-    void remove(Collection<NodeId> removed) {
+    void removeReplicas(Collection<NodeId> removed) {
         sets.replaceAll((_, pods) -> {
             List<Node> active = activeNodes(pods);
             Set<NodeId> draining = active.stream()
@@ -191,7 +191,7 @@ final class PodSetPlanner {
         sets.replaceAll((_, pods) -> pods.with(0, pods.draining()));
     }
 
-    private PodSet stored(PodSet pods) {
+    private PodSet storedPodSet(PodSet pods) {
         return snapshot.pods().stream()
                 .filter(known -> Key.of(known).equals(Key.of(pods)))
                 .findFirst()
@@ -203,7 +203,7 @@ final class PodSetPlanner {
         List<PodSet> deleted = new ArrayList<>();
         Map<NodeId, AdminState> nodes = new TreeMap<>();
         sets.forEach((_, pods) -> {
-            Optional<ObservedPods> status = observed(pods);
+            Optional<ObservedPods> status = observedPods(pods);
             if (pods.replicas() == 0
                     && status.filter(current -> !current.exists()).isPresent()) {
                 if (!pods.version().equals(Revision.NONE)) {
@@ -222,7 +222,7 @@ final class PodSetPlanner {
                     }
                 }
             }
-            PodSet stored = stored(pods);
+            PodSet stored = storedPodSet(pods);
             // Terminated pods do not have to be removed from the draining set immediately.
             if (pods.replicas() != stored.replicas()
                     || !stored.draining().containsAll(draining)

@@ -86,7 +86,7 @@ final class RegionRolloutDecider {
         }
         if (shiftsTrafficInSteps()) {
             return alongsidePreviousRelease(
-                    strategy.instancesAt(strategy.steps().get(rollout.step()), region.nodes()));
+                    strategy.instanceCountAt(strategy.steps().get(rollout.step()), region.nodes()));
         }
         // The previous release is known to work.
         long knownGood = rollout.previousRelease().orElse(region.release());
@@ -141,7 +141,7 @@ final class RegionRolloutDecider {
 
     private Decision decideStep() {
         Strategy.Step step = strategy.steps().get(rollout.step());
-        int needed = strategy.instancesAt(step, region.nodes());
+        int needed = strategy.instanceCountAt(step, region.nodes());
         boolean ready = region.countReady(region.release()) >= needed;
         Rollout next = rollout.updateHold(ready, region.plan().progressDeadline(), now);
         if (!ready) {
@@ -207,7 +207,7 @@ final class RegionRolloutDecider {
                     singleRelease(rollout.previousRelease()));
         }
         if (shiftsTrafficInSteps()) {
-            boolean served = region.countReady(before) >= region.minReady();
+            boolean served = region.countReady(before) >= region.minReadyReplicas();
             boolean withinScaleDownDelay = now.isBefore(rollout.since().plus(strategy.scaleDownDelay()));
             if (!served || withinScaleDownDelay) {
                 return new Decision(
@@ -229,7 +229,7 @@ final class RegionRolloutDecider {
     /** Returns the counts for running only the given release. Without a release, the counts stay unchanged. */
     private DesiredReplicas singleRelease(Optional<Long> release) {
         return release.map(number -> new DesiredReplicas(
-                        Map.of(number, region.nodes()), region.nodes() + strategy.maxSurge(), region.minReady()))
+                        Map.of(number, region.nodes()), region.nodes() + strategy.maxSurge(), region.minReadyReplicas()))
                 .orElseGet(() -> DesiredReplicas.unchanged(region.replicas()));
     }
 
@@ -239,7 +239,7 @@ final class RegionRolloutDecider {
         counts.put(region.release(), count);
         rollout.previousRelease().ifPresent(before -> counts.put(before, region.nodes()));
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
-        return new DesiredReplicas(counts, all + strategy.maxSurge(), region.minReady());
+        return new DesiredReplicas(counts, all + strategy.maxSurge(), region.minReadyReplicas());
     }
 
     private Optional<String> detectFailure() {

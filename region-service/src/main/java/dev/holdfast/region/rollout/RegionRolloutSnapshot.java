@@ -61,7 +61,7 @@ public record RegionRolloutSnapshot(
     }
 
     /** Returns how many instances must be ready at all times: at least one, regardless of {@code maxUnavailable}. */
-    int minReady() {
+    int minReadyReplicas() {
         return nodes == 0 ? 0 : Math.max(1, nodes - plan.strategy().maxUnavailable());
     }
 }

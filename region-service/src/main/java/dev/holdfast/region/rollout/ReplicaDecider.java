@@ -33,16 +33,16 @@ final class ReplicaDecider {
     }
 
     static Changes decide(DesiredReplicas desired, List<Replica> replicas) {
-        return new Changes(missing(desired, replicas), surplus(desired, replicas));
+        return new Changes(missingByRelease(desired, replicas), surplusNodes(desired, replicas));
     }
 
-    private static Map<Long, Integer> missing(DesiredReplicas desired, List<Replica> replicas) {
+    private static Map<Long, Integer> missingByRelease(DesiredReplicas desired, List<Replica> replicas) {
         List<Replica> alive =
                 replicas.stream().filter(replica -> !replica.isLost()).toList();
         int headroom = desired.maxTotal() - alive.size();
         Map<Long, Integer> missing = new TreeMap<>();
         for (Map.Entry<Long, Integer> release : new TreeMap<>(desired.counts()).entrySet()) {
-            int more = Math.min(headroom, release.getValue() - count(alive, release.getKey()));
+            int more = Math.min(headroom, release.getValue() - countForRelease(alive, release.getKey()));
             if (more > 0) {
                 missing.put(release.getKey(), more);
                 headroom -= more;
@@ -51,7 +51,7 @@ final class ReplicaDecider {
         return missing;
     }
 
-    private static List<NodeId> surplus(DesiredReplicas desired, List<Replica> replicas) {
+    private static List<NodeId> surplusNodes(DesiredReplicas desired, List<Replica> replicas) {
         Map<Long, Integer> remaining = new TreeMap<>();
         replicas.forEach(replica -> remaining.merge(replica.release(), 1, Integer::sum));
         long ready = replicas.stream().filter(Replica::isReady).count();
@@ -69,7 +69,7 @@ final class ReplicaDecider {
         return surplus;
     }
 
-    private static int count(List<Replica> replicas, long release) {
+    private static int countForRelease(List<Replica> replicas, long release) {
         return Math.toIntExact(replicas.stream()
                 .filter(replica -> replica.release() == release)
                 .count());

@@ -129,7 +129,7 @@ public final class WorkloadDecider {
         decision.weights().forEach(this::setWeight);
         snapshot.instances()
                 .forEach(instance -> advanceInstance(instance, decision.remove().contains(instance.node())));
-        pods.remove(decision.remove());
+        pods.removeReplicas(decision.remove());
         createInstances(decision.create(), deployedApplication, idGenerator);
         return decision.next();
     }
@@ -169,7 +169,7 @@ public final class WorkloadDecider {
         snapshot.instances().stream()
                 .filter(instance -> instance.region().equals(region) && instance.state() == Instance.State.RUNNING)
                 .map(instance ->
-                        new Replica(instance.node(), instance.release(), condition(instance), instance.since()))
+                        new Replica(instance.node(), instance.release(), replicaCondition(instance), instance.since()))
                 .forEach(replicas::add);
         return new DeploymentSnapshot.RegionState(
                 pods.desiredReplicas(application, region),
@@ -177,7 +177,7 @@ public final class WorkloadDecider {
                 snapshot.observed().releaseStats().getOrDefault(region, Map.of()));
     }
 
-    private Replica.Condition condition(Instance instance) {
+    private Replica.Condition replicaCondition(Instance instance) {
         if (isReady(instance.node())) {
             // This applies even if the host agent is unreachable, because the verdict of the observers takes
             // precedence.
@@ -268,7 +268,7 @@ public final class WorkloadDecider {
         new TreeMap<>(desired)
                 .forEach((region, counts) -> new TreeMap<>(counts).forEach((release, count) -> {
                     if (deployedApplication.runsOnKubernetes(release)) {
-                        pods.add(region, release, count);
+                        pods.addReplicas(region, release, count);
                         return;
                     }
                     for (int i = 0; i < count; i++) {

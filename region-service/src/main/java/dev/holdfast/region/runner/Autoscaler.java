@@ -58,7 +58,7 @@ final class Autoscaler {
         static TrafficShifts of(StateView view) {
             List<Evacuation> evacuations = RegionResources.evacuations(view);
             Map<RegionId, Instant> draining = evacuations.stream()
-                    .filter(Evacuation::draining)
+                    .filter(Evacuation::drainsRegion)
                     .collect(Collectors.toMap(Evacuation::region, Evacuation::startedAt));
             Set<RegionId> failingBack = evacuations.stream()
                     .filter(evacuation -> evacuation.phase() == Evacuation.Phase.FAILING_BACK)
@@ -96,9 +96,9 @@ final class Autoscaler {
          */
         double growthFactor(Application application, Optional<RegionPreference> order, RegionId region) {
             int moving = draining.keySet().stream()
-                    .mapToInt(application.settings()::nodesIn)
+                    .mapToInt(application.settings()::nodeCountIn)
                     .sum();
-            int own = application.settings().nodesIn(region);
+            int own = application.settings().nodeCountIn(region);
             return own == 0 ? 1 : 1 + incomingFraction(application, order, region) * moving / own;
         }
 
@@ -116,10 +116,10 @@ final class Autoscaler {
                 return next.get().equals(region) ? 1 : 0;
             }
             int all =
-                    remaining.stream().mapToInt(application.settings()::nodesIn).sum();
+                    remaining.stream().mapToInt(application.settings()::nodeCountIn).sum();
             return all == 0 || !remaining.contains(region)
                     ? 0
-                    : (double) application.settings().nodesIn(region) / all;
+                    : (double) application.settings().nodeCountIn(region) / all;
         }
 
         /**
@@ -136,9 +136,9 @@ final class Autoscaler {
                             !regional.equals(region) && receivesFullTraffic(application.cluster(), regional))
                     .toList();
             int serving =
-                    others.stream().mapToInt(application.settings()::nodesIn).sum();
-            int own = declared.nodesIn(region);
-            int all = own + others.stream().mapToInt(declared::nodesIn).sum();
+                    others.stream().mapToInt(application.settings()::nodeCountIn).sum();
+            int own = declared.nodeCountIn(region);
+            int all = own + others.stream().mapToInt(declared::nodeCountIn).sum();
             return all == 0 ? 0 : Math.ceilDiv(serving * own, all);
         }
     }
@@ -175,7 +175,7 @@ final class Autoscaler {
                 .regions()
                 .forEach((region, regional) -> regional.scaling()
                         .flatMap(_ -> computeScale(context.now(), workload, region, shifts, kubernetesCounts))
-                        .ifPresent(next -> context.change(change -> record(change, next))));
+                        .ifPresent(next -> context.changeStore(change -> record(change, next))));
     }
 
     /** Dates the count on the transaction's clock, because it is compared with the start of evacuations. */

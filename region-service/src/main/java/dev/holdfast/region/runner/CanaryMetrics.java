@@ -97,10 +97,10 @@ final class CanaryMetrics {
                 .filter(node -> node.region().equals(region))
                 .forEach(node -> {
                     NodeTrafficView current = counters.get(node.id());
-                    if (current != null && node.release().isPresent()) {
+                    if (current != null && node.releaseNumber().isPresent()) {
                         NodeTrafficView before =
                                 baseline.getOrDefault(gateway, Map.of()).get(node.id());
-                        add(sums.computeIfAbsent(node.release().get(), _ -> new Sum()), current, before);
+                        addDelta(sums.computeIfAbsent(node.releaseNumber().get(), _ -> new Sum()), current, before);
                     }
                 }));
         Map<Long, ReleaseStats> stats = new HashMap<>();
@@ -108,7 +108,7 @@ final class CanaryMetrics {
         return stats;
     }
 
-    private static void add(Sum sum, NodeTrafficView now, @Nullable NodeTrafficView before) {
+    private static void addDelta(Sum sum, NodeTrafficView now, @Nullable NodeTrafficView before) {
         // A counter that has decreased indicates a gateway restart.
         NodeTrafficView base = before == null || before.responses() > now.responses()
                 ? new NodeTrafficView(now.node(), false, 0, 0, 0, Duration.ZERO)

@@ -72,7 +72,7 @@ class DeploymentConfiguration {
             ExecutorService deploymentCalls) {
         HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
         return new NodeTrafficPoller(
-                clients.byAddress(
+                clients.clientsByAddress(
                         GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.responseTimeout()),
                 deploymentCalls);
     }
@@ -90,8 +90,8 @@ class DeploymentConfiguration {
         SecureRandom random = new SecureRandom();
         WorkloadReconciler reconciler = new WorkloadReconciler(
                 runtime,
-                new WorkloadReconciler.Dependencies(hosts, kubernetes, gateways, traffic::traffic),
-                () -> suffix(random),
+                new WorkloadReconciler.Dependencies(hosts, kubernetes, gateways, traffic::trafficRates),
+                () -> randomSuffix(random),
                 settings.interval());
         replica.onChange(_ -> reconciler.onStoreChanged());
         // Do not wait for the state replica after a local write, because the client might be waiting for a rollback.
@@ -99,7 +99,7 @@ class DeploymentConfiguration {
         return reconciler.controller();
     }
 
-    private static String suffix(SecureRandom random) {
+    private static String randomSuffix(SecureRandom random) {
         StringBuilder suffix = new StringBuilder();
         while (suffix.length() < SUFFIX_LENGTH) {
             suffix.append(Character.forDigit(random.nextInt(SUFFIX_BASE), SUFFIX_BASE));

@@ -100,7 +100,7 @@ final class NodeTrafficPoller {
     }
 
     /** Returns the traffic counters of the nodes of the cluster by gateway. Omits gateways that did not respond. */
-    Map<String, Map<NodeId, NodeTrafficView>> traffic(ClusterId cluster) {
+    Map<String, Map<NodeId, NodeTrafficView>> trafficByGateway(ClusterId cluster) {
         return gateways.get().keySet().stream()
                 .filter(gateway -> resultFor(gateway, cluster).succeeded())
                 .collect(Collectors.toUnmodifiableMap(

@@ -104,7 +104,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
         this.traffic = dependencies.traffic();
         this.suffixes = suffixes;
         this.interval = interval;
-        this.controller = runtime.controller(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
+        this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
     }
 
     Controller<Key> controller() {
@@ -161,14 +161,14 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     }
 
     /** Returns the inventory unless another replica can have held the lease since it was read. */
-    private Optional<Loaded> loaded(ReconcileContext context) {
+    private Optional<Loaded> cachedInventory(ReconcileContext context) {
         return Optional.ofNullable(loaded)
                 .filter(last -> last.fencingToken() == context.lease().fencingToken());
     }
 
     private WorkloadInventory refreshInventory(ReconcileContext context) {
         long current = changes.get();
-        Optional<Loaded> before = loaded(context);
+        Optional<Loaded> before = cachedInventory(context);
         WorkloadInventory inventory = before.filter(last -> last.changes() == current)
                 .map(Loaded::inventory)
                 .orElseGet(() -> reload(before.map(Loaded::inventory)));
@@ -193,7 +193,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     }
 
     private void reconcileApplication(ClusterId id, ReconcileContext context) {
-        WorkloadInventory inventory = loaded(context).map(Loaded::inventory).orElseGet(() -> refreshInventory(context));
+        WorkloadInventory inventory = cachedInventory(context).map(Loaded::inventory).orElseGet(() -> refreshInventory(context));
         RuntimeException failure = inventory.failures().get(id);
         if (failure != null) {
             changes.incrementAndGet();
@@ -233,7 +233,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
                 hosts.stoppedInstances(),
                 snapshot.deployedApplication()
                         .map(deployed -> canaryMetrics.statsSinceStepStart(
-                                deployed.newest(), nodes(snapshot), gateways.traffic(snapshot.cluster())))
+                                deployed.newest(), nodes(snapshot), gateways.trafficByGateway(snapshot.cluster())))
                         .orElse(Map.of()),
                 kubernetes.observedPods(snapshot.cluster()));
     }
@@ -248,7 +248,7 @@ final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
     private void commit(WorkloadSnapshot snapshot, ReconcileContext context) {
         // The next refresh must not depend on the state replica to notice this change.
         changes.incrementAndGet();
-        Optional<String> event = context.change(change -> {
+        Optional<String> event = context.changeStore(change -> {
             WorkloadSnapshot newest = WorkloadSnapshot.of(change, snapshot.cluster(), snapshot.observed());
             WorkloadDecider.Decision decision = decide(newest);
             return decision.hasChanges()

@@ -24,7 +24,7 @@ record ControlStates(Map<RoutingControlId, ControlState> states) {
         return stateOf(control) == ControlState.ON && stateOf(RoutingControlId.of(control.region())) == ControlState.ON;
     }
 
-    DisabledRegions regionsOff() {
+    DisabledRegions disabledRegions() {
         return DisabledRegions.ofAll(states.keySet().stream()
                 .filter(control -> stateOf(control) == ControlState.OFF)
                 .toList());

@@ -33,7 +33,7 @@ public final class SafetyDecider {
             RoutingControlSnapshot snapshot, Map<RoutingControlId, ControlState> changes) {
         Change change = new Change(snapshot, new TreeMap<>(changes));
         List<SafetyViolation> violations = new ArrayList<>();
-        Stream.concat(Stream.of(SafetyRule.oneRegion(snapshot.regions())), snapshot.rules().stream())
+        Stream.concat(Stream.of(SafetyRule.atLeastOneRegion(snapshot.regions())), snapshot.rules().stream())
                 .forEach(rule -> change.firstCoveredBy(rule)
                         .ifPresent(control -> change.violationOf(rule)
                                 .ifPresent(reason -> violations.add(new RuleViolation(control, rule, reason)))));
@@ -123,7 +123,7 @@ public final class SafetyDecider {
 
         /** Returns the clusters that would lose their last serving node. */
         List<ClusterId> clustersLeftWithoutNodes() {
-            DisabledRegions regions = after.regionsOff();
+            DisabledRegions regions = after.disabledRegions();
             return snapshot.clusters().stream()
                     .filter(clusterSnapshot -> hasServingNode(clusterSnapshot)
                             && !hasServingNode(clusterSnapshot.withDisabledRegions(

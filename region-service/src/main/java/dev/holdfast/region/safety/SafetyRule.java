@@ -33,7 +33,7 @@ public record SafetyRule(
     }
 
     /** Returns the {@link #ONE_REGION} rule for all existing regions. */
-    public static SafetyRule oneRegion(List<RegionId> regions) {
+    public static SafetyRule atLeastOneRegion(List<RegionId> regions) {
         return new SafetyRule(
                 ONE_REGION,
                 regions.stream().map(RoutingControlId::of).toList(),

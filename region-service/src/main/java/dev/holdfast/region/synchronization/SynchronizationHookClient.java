@@ -56,7 +56,7 @@ final class SynchronizationHookClient implements AutoCloseable {
                     .header("User-Agent", "holdfast-synchronization")
                     .build();
             HttpResponse<InputStream> response =
-                    client(hook.tls().orElse(NodeTls.DEFAULT)).send(request, HttpResponse.BodyHandlers.ofInputStream());
+                    clientFor(hook.tls().orElse(NodeTls.DEFAULT)).send(request, HttpResponse.BodyHandlers.ofInputStream());
             // Closing the stream early discards a body that can be long or endless.
             response.body().close();
             return new Result(response.statusCode() == OK, response.statusCode() + " from GET " + hook.uri());
@@ -87,7 +87,7 @@ final class SynchronizationHookClient implements AutoCloseable {
                 : address;
     }
 
-    private HttpClient client(NodeTls tls) {
+    private HttpClient clientFor(NodeTls tls) {
         if (clients.size() >= MAX_CACHED_CLIENTS && !clients.containsKey(tls)) {
             // In-flight calls retain their client, and each client shuts down when it is no longer referenced.
             clients.clear();

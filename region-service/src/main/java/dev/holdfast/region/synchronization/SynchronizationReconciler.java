@@ -76,7 +76,7 @@ final class SynchronizationReconciler implements Reconciler<ClusterId> {
         this.hooks = hooks;
         this.threads = threads;
         this.nanoClock = runtime.nanoClock();
-        this.controller = runtime.controller(OPTIONS, this);
+        this.controller = runtime.newController(OPTIONS, this);
     }
 
     Controller<ClusterId> controller() {
@@ -106,13 +106,13 @@ final class SynchronizationReconciler implements Reconciler<ClusterId> {
         current.confirmed.forEach((node, response) -> {
             // Removed first, so that the hook is called again if the transaction fails.
             current.confirmed.remove(node);
-            mark(List.of(node), response, current, context);
+            markSynchronized(List.of(node), response, current, context);
         });
         Decision decision = SynchronizationDecider.decide(new SynchronizationDecider.Snapshot(
                 joining, current.attempts, nanoClock.getAsLong(), permits.availablePermits()));
         decision.toMark().stream()
                 .gather(Gatherers.windowFixed(MARK_BATCH_SIZE))
-                .forEach(batch -> mark(batch, "it passes its health checks", current, context));
+                .forEach(batch -> markSynchronized(batch, "it passes its health checks", current, context));
         decision.toCall().forEach(node -> callHook(node, current));
         return decision.requeueAfter();
     }
@@ -152,9 +152,9 @@ final class SynchronizationReconciler implements Reconciler<ClusterId> {
                 .start();
     }
 
-    private void mark(List<JoiningNode> nodes, String detail, Progress current, ReconcileContext context) {
+    private void markSynchronized(List<JoiningNode> nodes, String detail, Progress current, ReconcileContext context) {
         List<JoiningNode> marked =
-                context.change(change -> SynchronizationRecorder.markSynchronized(change, nodes, detail));
+                context.changeStore(change -> SynchronizationRecorder.markSynchronized(change, nodes, detail));
         marked.forEach(
                 node -> log.info("node {} of cluster {} is synchronized: {}", node.id(), node.cluster(), detail));
         nodes.forEach(node -> current.attempts.put(node, retryAfter(MARK_RETRY_DELAY)));

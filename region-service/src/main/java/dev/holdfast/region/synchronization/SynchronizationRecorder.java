@@ -31,7 +31,7 @@ final class SynchronizationRecorder {
         for (Node node : change.nodes(ids)) {
             asJoining(change, node).filter(joining::contains).ifPresent(matched -> unchanged.put(matched, node));
         }
-        unchanged.forEach((matched, node) -> change.record(event(matched, node, detail)));
+        unchanged.forEach((matched, node) -> change.record(synchronizedEntry(matched, node, detail)));
         if (!unchanged.isEmpty()) {
             change.putNodes(unchanged.entrySet().stream()
                     .map(matched -> matched.getValue()
@@ -41,7 +41,7 @@ final class SynchronizationRecorder {
         return List.copyOf(unchanged.keySet());
     }
 
-    private static JournalEntry event(JoiningNode joining, Node node, String detail) {
+    private static JournalEntry synchronizedEntry(JoiningNode joining, Node node, String detail) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("address", joining.address().toString());
         details.put("incarnation", joining.incarnation());

@@ -64,11 +64,11 @@ final class ClusterService {
                         "Cluster " + id + " does not exist; GET /api/v1/clusters lists all clusters."));
     }
 
-    static ClusterView view(StateView view, Cluster cluster) {
+    static ClusterView toView(StateView view, Cluster cluster) {
         ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster);
         return new ClusterView(
                 cluster.id(),
-                declaration(
+                toDeclaration(
                         cluster,
                         declaredNodes(
                                 clusterSnapshot.nodes(), dynamicNodeIds(view, cluster.id(), clusterSnapshot.nodes()))),
@@ -111,7 +111,7 @@ final class ClusterService {
             applyPlan(change, id, plan, existing.map(Cluster::version).orElse(Revision.NONE));
         }
         Cluster stored = require(change, id);
-        return ResourceResponses.createdOrUpdated(existing, view(change, stored), stored.version());
+        return ResourceResponses.createdOrUpdated(existing, toView(change, stored), stored.version());
     }
 
     private static ClusterDeclaration resolveSecrets(
@@ -119,7 +119,7 @@ final class ClusterService {
         ClusterDeclaration declared = submitted.with(
                 HealthCheckValidator.resolveSecret(submitted.check(), stored.map(ClusterSettings::check), violations),
                 HookSecretResolver.resolve(submitted.restart(), stored.flatMap(ClusterSettings::restart), violations));
-        Optional<FailoverPolicy> policy = stored.flatMap(ClusterSettings::failover);
+        Optional<FailoverPolicy> policy = stored.flatMap(ClusterSettings::failoverPolicy);
         return declared.withDrivers(
                 declared.postgresql()
                         .map(settings -> settings.with(settings.failover()
@@ -134,7 +134,7 @@ final class ClusterService {
     ResponseEntity<?> patch(StateChange change, Preconditions preconditions, ClusterId id, JsonNode patch) {
         List<Node> nodes = change.nodesOf(id);
         ClusterDeclaration declaration =
-                declaration(require(change, id), declaredNodes(nodes, dynamicNodeIds(change, id, nodes)));
+                toDeclaration(require(change, id), declaredNodes(nodes, dynamicNodeIds(change, id, nodes)));
         return declare(
                 change, preconditions, id, documentProcessor.applyPatch(declaration, patch, ClusterDeclaration.class));
     }
@@ -206,7 +206,7 @@ final class ClusterService {
         return ExistingResources.of(view.regions(), view.clusters(), view.nodes(ids));
     }
 
-    private static ClusterDeclaration declaration(Cluster cluster, List<Node> nodes) {
+    private static ClusterDeclaration toDeclaration(Cluster cluster, List<Node> nodes) {
         return ClusterDeclaration.of(
                 cluster.id(),
                 cluster.settings(),

@@ -63,7 +63,7 @@ class ClustersController {
                     view.clusters(), cluster -> cluster.id().value(), after.map(ClusterId::value), limit);
             return new Page<>(
                     page.items().stream()
-                            .map(cluster -> ClusterService.view(view, cluster))
+                            .map(cluster -> ClusterService.toView(view, cluster))
                             .toList(),
                     page.next());
         });
@@ -73,7 +73,7 @@ class ClustersController {
     @Operation(operationId = "getCluster", summary = "Get a cluster", description = """
             Returns the declaration and the state of each node. The ETag is the version of the declaration.""")
     ClusterView get(@PathVariable ClusterId id, HttpServletResponse response) {
-        ClusterView cluster = store.read(view -> ClusterService.view(view, ClusterService.require(view, id)));
+        ClusterView cluster = store.read(view -> ClusterService.toView(view, ClusterService.require(view, id)));
         return ResourceResponses.withEtag(response, cluster.version(), cluster);
     }
 

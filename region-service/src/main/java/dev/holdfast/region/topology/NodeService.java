@@ -58,7 +58,7 @@ final class NodeService {
                         "Node " + id + " does not exist; GET /api/v1/nodes lists all nodes."));
     }
 
-    static NodeView view(StateView view, Node node) {
+    static NodeView toView(StateView view, Node node) {
         Cluster cluster = ClusterService.require(view, node.cluster());
         return NodeView.of(
                 node,
@@ -248,6 +248,6 @@ final class NodeService {
     }
 
     private static ResponseEntity<?> toResponse(StateView view, Optional<Node> before, Node node) {
-        return ResourceResponses.createdOrUpdated(before, view(view, node), node.version());
+        return ResourceResponses.createdOrUpdated(before, toView(view, node), node.version());
     }
 }

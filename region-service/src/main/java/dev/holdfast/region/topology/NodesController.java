@@ -94,7 +94,7 @@ class NodesController {
     @GetMapping("/{id}")
     @Operation(operationId = "getNode", summary = "Get a node")
     NodeView get(@PathVariable NodeId id, HttpServletResponse response) {
-        NodeView node = store.read(view -> NodeService.view(view, NodeService.require(view, id)));
+        NodeView node = store.read(view -> NodeService.toView(view, NodeService.require(view, id)));
         return ResourceResponses.withEtag(response, node.version(), node);
     }
 

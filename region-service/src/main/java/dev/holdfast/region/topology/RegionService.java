@@ -43,20 +43,20 @@ public final class RegionService {
     }
 
     static Region require(StateView view, RegionId id) {
-        return view.region(id).orElseThrow(() -> notFound(id));
+        return view.region(id).orElseThrow(() -> notFoundProblem(id));
     }
 
-    public static ProblemException notFound(RegionId id) {
+    public static ProblemException notFoundProblem(RegionId id) {
         return new ProblemException(
                 ProblemCode.REGION_NOT_FOUND,
                 "Region " + id + " does not exist; GET /api/v1/regions lists all regions.");
     }
 
-    static RegionView view(StateView view, Region region) {
+    static RegionView toView(StateView view, Region region) {
         return viewOf(region, nodesIn(view, region.id()).size());
     }
 
-    static List<RegionView> views(StateView view, List<Region> regions) {
+    static List<RegionView> toViews(StateView view, List<Region> regions) {
         Map<RegionId, Long> nodes =
                 view.nodes().stream().collect(Collectors.groupingBy(Node::region, Collectors.counting()));
         return regions.stream()
@@ -83,7 +83,7 @@ public final class RegionService {
             return ResourceResponses.createdOrUpdated(existing, viewOf(desired, nodes.size()), desired.version());
         }
         Map<String, Object> changes =
-                topologyChangeDescriber.changes(existing.map(RegionService::declaration), declaration(desired));
+                topologyChangeDescriber.diff(existing.map(RegionService::toDeclaration), toDeclaration(desired));
         String message = existing.isEmpty()
                 ? "Region " + id + " was created with zones " + desired.zones()
                 : "Region " + id + " was updated: " + DocumentDiff.describe(changes);
@@ -97,7 +97,7 @@ public final class RegionService {
 
     ResponseEntity<?> patch(StateChange change, Preconditions preconditions, RegionId id, JsonNode patch) {
         RegionDeclaration patched =
-                documentProcessor.applyPatch(declaration(require(change, id)), patch, RegionDeclaration.class);
+                documentProcessor.applyPatch(toDeclaration(require(change, id)), patch, RegionDeclaration.class);
         return declare(change, preconditions, id, patched);
     }
 
@@ -138,7 +138,7 @@ public final class RegionService {
                 region.id(), region.displayName(), region.zones(), region.labels(), nodes, region.version());
     }
 
-    private static RegionDeclaration declaration(Region region) {
+    private static RegionDeclaration toDeclaration(Region region) {
         return new RegionDeclaration(
                 Optional.of(region.id()), Optional.of(region.displayName()), region.zones(), region.labels());
     }

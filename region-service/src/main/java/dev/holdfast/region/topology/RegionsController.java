@@ -61,14 +61,14 @@ class RegionsController {
         return store.read(view -> {
             Page<Region> page =
                     Pagination.page(view.regions(), region -> region.id().value(), after.map(RegionId::value), limit);
-            return new Page<>(RegionService.views(view, page.items()), page.next());
+            return new Page<>(RegionService.toViews(view, page.items()), page.next());
         });
     }
 
     @GetMapping("/{id}")
     @Operation(operationId = "getRegion", summary = "Get a region")
     RegionView get(@PathVariable RegionId id, HttpServletResponse response) {
-        RegionView region = store.read(view -> RegionService.view(view, RegionService.require(view, id)));
+        RegionView region = store.read(view -> RegionService.toView(view, RegionService.require(view, id)));
         return ResourceResponses.withEtag(response, region.version(), region);
     }
 

@@ -85,14 +85,14 @@ public final class RoutingControlService {
                 .toList();
     }
 
-    static RoutingControlView view(StateView view, RoutingControlId id) {
+    static RoutingControlView readView(StateView view, RoutingControlId id) {
         RegionService.require(view, id.region());
         id.cluster().ifPresent(cluster -> ClusterService.require(view, cluster));
         return RoutingControlView.of(id, find(view.routingControls(), id));
     }
 
     /** Returns the revision of the latest change to any control. */
-    static Revision version(StateView view) {
+    static Revision latestVersion(StateView view) {
         return view.routingControls().stream()
                 .map(RoutingControl::version)
                 .max(Revision::compareTo)
@@ -105,20 +105,20 @@ public final class RoutingControlService {
             RoutingControlId id,
             RoutingControlRequest request,
             Overrides overrides) {
-        Revision version = view(change, id).version();
+        Revision version = readView(change, id).version();
         preconditions.require("routing control " + id, Optional.of(version));
         documentProcessor.validate(request).throwIfAny();
         Map<RoutingControlId, DesiredControl> desired =
                 Map.of(id, new DesiredControl(request.state(), request.share(), ""));
         checkShares(desired).throwIfAny();
         set(change, desired, request.reason(), overrides);
-        RoutingControlView changed = view(change, id);
+        RoutingControlView changed = readView(change, id);
         return ResponseEntity.ok().eTag(VersionTag.of(changed.version())).body(changed);
     }
 
     ResponseEntity<?> setAll(
             StateChange change, Preconditions preconditions, RoutingControlsRequest request, Overrides overrides) {
-        preconditions.require("the set of routing controls", Optional.of(version(change)));
+        preconditions.require("the set of routing controls", Optional.of(latestVersion(change)));
         Violations violations = documentProcessor.validate(request);
         violations.throwIfAny();
         Map<RoutingControlId, DesiredControl> desired = new LinkedHashMap<>();
@@ -134,9 +134,9 @@ public final class RoutingControlService {
         checkShares(desired).throwIfAny();
         set(change, desired, request.reason(), overrides);
         return ResponseEntity.ok()
-                .eTag(VersionTag.of(version(change)))
+                .eTag(VersionTag.of(latestVersion(change)))
                 .body(new Page<>(
-                        desired.keySet().stream().map(id -> view(change, id)).toList(), Optional.empty()));
+                        desired.keySet().stream().map(id -> readView(change, id)).toList(), Optional.empty()));
     }
 
     /** Adds a violation if the region or cluster of the control does not exist. */
@@ -207,7 +207,7 @@ public final class RoutingControlService {
         blocking.throwIfAny();
         String caller = Caller.current().name();
         changed.keySet()
-                .forEach(id -> put(
+                .forEach(id -> saveAndJournal(
                         change,
                         id,
                         Objects.requireNonNull(desired.get(id), "a changed control must have been requested"),
@@ -230,7 +230,7 @@ public final class RoutingControlService {
             ChangeContext context = new ChangeContext(actor, Optional.of(reason), List.of());
             desired.forEach((control, target) -> {
                 if (changed.containsKey(control)) {
-                    put(change, control, target, context);
+                    saveAndJournal(change, control, target, context);
                 }
             });
         }
@@ -277,7 +277,7 @@ public final class RoutingControlService {
                 clusters);
     }
 
-    private static void put(StateChange change, RoutingControlId id, DesiredControl desired, ChangeContext context) {
+    private static void saveAndJournal(StateChange change, RoutingControlId id, DesiredControl desired, ChangeContext context) {
         String message = context.actor() + " set routing control " + id + " to " + desired.state()
                 + desired.share()
                         .map(percent -> " with " + percent + "% of its traffic")

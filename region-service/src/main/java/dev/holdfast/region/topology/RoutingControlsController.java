@@ -77,7 +77,7 @@ class RoutingControlsController {
             HttpServletResponse response) {
         return store.read(view -> ResourceResponses.withEtag(
                 response,
-                RoutingControlService.version(view),
+                RoutingControlService.latestVersion(view),
                 Pagination.page(
                         RoutingControlService.list(view),
                         control -> control.id().value(),
@@ -99,7 +99,7 @@ class RoutingControlsController {
     }
 
     private RoutingControlView getControl(RoutingControlId id, HttpServletResponse response) {
-        RoutingControlView control = store.read(view -> RoutingControlService.view(view, id));
+        RoutingControlView control = store.read(view -> RoutingControlService.readView(view, id));
         return ResourceResponses.withEtag(response, control.version(), control);
     }
 

@@ -44,18 +44,18 @@ final class SafetyRuleService {
     /** Returns the built-in rule and all user-defined rules, sorted by ID. */
     static List<SafetyRuleView> list(StateView view) {
         SafetyRule builtIn =
-                SafetyRule.oneRegion(view.regions().stream().map(Region::id).toList());
+                SafetyRule.atLeastOneRegion(view.regions().stream().map(Region::id).toList());
         return Stream.concat(Stream.of(builtIn), view.resources(RegionResources.SAFETY_RULE).stream())
                 .map(SafetyRuleView::of)
                 .sorted((one, other) -> one.id().compareTo(other.id()))
                 .toList();
     }
 
-    static SafetyRuleView view(StateView view, SafetyRuleId id) {
+    static SafetyRuleView readView(StateView view, SafetyRuleId id) {
         return list(view).stream()
                 .filter(rule -> rule.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> notFound(id));
+                .orElseThrow(() -> notFoundProblem(id));
     }
 
     /** Throws a {@code ProblemException} if a rule references a routing control that is about to be deleted. */
@@ -87,13 +87,13 @@ final class SafetyRuleService {
                 declared.masterSwitch(),
                 declared.waitPeriod(),
                 existing.map(SafetyRule::version).orElse(Revision.NONE));
-        SafetyRule stored = existing.filter(desired::equals).orElseGet(() -> put(change, existing, desired, ""));
+        SafetyRule stored = existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired, ""));
         return ResourceResponses.createdOrUpdated(existing, SafetyRuleView.of(stored), stored.version());
     }
 
     ResponseEntity<?> setMasterSwitch(
             StateChange change, Preconditions preconditions, SafetyRuleId id, MasterSwitchRequest request) {
-        SafetyRule rule = find(change, id).orElseThrow(() -> notFound(id));
+        SafetyRule rule = find(change, id).orElseThrow(() -> notFoundProblem(id));
         preconditions.require("safety rule " + id, Optional.of(rule.version()));
         Violations violations = documentProcessor.validate(request);
         if (rule.masterSwitch().isEmpty()) {
@@ -102,13 +102,13 @@ final class SafetyRuleService {
         violations.throwIfAny();
         SafetyRule desired = rule.withMasterSwitch(request.state());
         String reason = request.reason().map(why -> ": " + why).orElse("");
-        SafetyRule stored = desired.equals(rule) ? rule : put(change, Optional.of(rule), desired, reason);
+        SafetyRule stored = desired.equals(rule) ? rule : saveAndJournal(change, Optional.of(rule), desired, reason);
         return ResourceResponses.createdOrUpdated(Optional.of(rule), SafetyRuleView.of(stored), stored.version());
     }
 
     ResponseEntity<?> delete(StateChange change, Preconditions preconditions, SafetyRuleId id) {
         requireUserDefined(id);
-        SafetyRule rule = find(change, id).orElseThrow(() -> notFound(id));
+        SafetyRule rule = find(change, id).orElseThrow(() -> notFoundProblem(id));
         preconditions.require("safety rule " + id, Optional.of(rule.version()));
         change.record(JournalEntry.of(
                         EventType.SAFETY_RULE_DELETED, Caller.current().name(), "Safety rule " + id + " was deleted")
@@ -117,9 +117,9 @@ final class SafetyRuleService {
         return ResourceResponses.noContent();
     }
 
-    private SafetyRule put(StateChange change, Optional<SafetyRule> before, SafetyRule after, String reason) {
+    private SafetyRule saveAndJournal(StateChange change, Optional<SafetyRule> before, SafetyRule after, String reason) {
         Map<String, Object> changes =
-                topologyChangeDescriber.changes(before.map(SafetyRuleDeclaration::of), SafetyRuleDeclaration.of(after));
+                topologyChangeDescriber.diff(before.map(SafetyRuleDeclaration::of), SafetyRuleDeclaration.of(after));
         String message = before.isEmpty()
                 ? "Safety rule " + after.id() + " was created"
                 : "Safety rule " + after.id() + " was updated: " + DocumentDiff.describe(changes);
@@ -169,7 +169,7 @@ final class SafetyRuleService {
         return view.resource(RegionResources.SAFETY_RULE, id);
     }
 
-    private static ProblemException notFound(SafetyRuleId id) {
+    private static ProblemException notFoundProblem(SafetyRuleId id) {
         return new ProblemException(
                 ProblemCode.SAFETY_RULE_NOT_FOUND,
                 "Safety rule " + id + " does not exist; GET /api/v1/safety-rules lists all safety rules.");

@@ -62,7 +62,7 @@ class SafetyRulesController {
     @GetMapping("/{id}")
     @Operation(operationId = "getSafetyRule", summary = "Get a safety rule")
     SafetyRuleView get(@PathVariable SafetyRuleId id, HttpServletResponse response) {
-        SafetyRuleView rule = store.read(view -> SafetyRuleService.view(view, id));
+        SafetyRuleView rule = store.read(view -> SafetyRuleService.readView(view, id));
         return ResourceResponses.withEtag(response, rule.version(), rule);
     }
 

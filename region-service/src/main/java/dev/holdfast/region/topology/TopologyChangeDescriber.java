@@ -33,13 +33,13 @@ final class TopologyChangeDescriber {
     }
 
     /** Returns the fields that differ. {@code before} is empty for a new resource. */
-    Map<String, Object> changes(Optional<?> before, Object after) {
+    Map<String, Object> diff(Optional<?> before, Object after) {
         return DocumentDiff.between(
                 before.map(documentProcessor::toFieldMap).orElse(Map.of()), documentProcessor.toFieldMap(after));
     }
 
     Map<String, Object> nodeChanges(Optional<Node> before, Node after) {
-        return changes(before.map(NodeMapper::toFullDeclaration), NodeMapper.toFullDeclaration(after));
+        return diff(before.map(NodeMapper::toFullDeclaration), NodeMapper.toFullDeclaration(after));
     }
 
     Map<String, Object> eventDetails(ClusterId id, ClusterChangePlan plan) {
@@ -68,12 +68,12 @@ final class TopologyChangeDescriber {
         } else if (!plan.before().get().equals(plan.settings())) {
             parts.add(DocumentDiff.describe(settingsChanges(id, plan)));
         }
-        addNodes(parts, plan.added(), "added");
-        addNodes(
+        addNodeSummary(parts, plan.added(), "added");
+        addNodeSummary(
                 parts,
                 plan.changed().stream().map(ClusterChangePlan.NodeChange::after).toList(),
                 "changed");
-        addNodes(parts, plan.removed(), "removed");
+        addNodeSummary(parts, plan.removed(), "removed");
         return "Cluster " + id + " was declared: " + String.join("; ", parts);
     }
 
@@ -89,7 +89,7 @@ final class TopologyChangeDescriber {
         return names;
     }
 
-    private static void addNodes(List<String> parts, List<Node> nodes, String verb) {
+    private static void addNodeSummary(List<String> parts, List<Node> nodes, String verb) {
         if (nodes.isEmpty()) {
             return;
         }
@@ -106,7 +106,7 @@ final class TopologyChangeDescriber {
     /** Reports that a secret was replaced, but never its value. */
     private Map<String, Object> settingsChanges(ClusterId id, ClusterChangePlan plan) {
         Map<String, Object> changes = new LinkedHashMap<>(
-                changes(plan.before().map(before -> settings(id, before)), settings(id, plan.settings())));
+                diff(plan.before().map(before -> toDeclaration(id, before)), toDeclaration(id, plan.settings())));
         Map<String, String> before =
                 plan.before().map(TopologyChangeDescriber::secrets).orElse(Map.of());
         secrets(plan.settings()).forEach((path, secret) -> {
@@ -133,7 +133,7 @@ final class TopologyChangeDescriber {
         return secrets;
     }
 
-    private static ClusterDeclaration settings(ClusterId id, ClusterSettings settings) {
+    private static ClusterDeclaration toDeclaration(ClusterId id, ClusterSettings settings) {
         return ClusterDeclaration.of(id, settings, List.of());
     }
 

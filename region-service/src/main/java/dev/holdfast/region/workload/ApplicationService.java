@@ -44,7 +44,7 @@ final class ApplicationService {
                         "Application " + id + " does not exist; GET /api/v1/applications lists all applications."));
     }
 
-    static ApplicationView view(StateView view, Application application) {
+    static ApplicationView toView(StateView view, Application application) {
         return new ApplicationView(
                 application.cluster(),
                 application.settings(),
@@ -74,11 +74,11 @@ final class ApplicationService {
         violations.throwIfAny();
         Application desired =
                 new Application(id, declared, existing.map(Application::version).orElse(Revision.NONE));
-        Application stored = existing.filter(desired::equals).orElseGet(() -> put(change, existing, desired));
-        return ResourceResponses.createdOrUpdated(existing, view(change, stored), stored.version());
+        Application stored = existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired));
+        return ResourceResponses.createdOrUpdated(existing, toView(change, stored), stored.version());
     }
 
-    private Application put(StateChange change, Optional<Application> before, Application after) {
+    private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {
         Map<String, Object> changes = DocumentDiff.between(
                 before.map(Application::settings)
                         .map(documentProcessor::toFieldMap)

@@ -71,7 +71,7 @@ class ApplicationsController {
                     limit);
             return new Page<>(
                     page.items().stream()
-                            .map(application -> ApplicationService.view(view, application))
+                            .map(application -> ApplicationService.toView(view, application))
                             .toList(),
                     page.next());
         });
@@ -81,7 +81,7 @@ class ApplicationsController {
     @Operation(operationId = "getApplication", summary = "Get an application")
     ApplicationView get(@PathVariable ClusterId id, HttpServletResponse response) {
         ApplicationView application =
-                store.read(view -> ApplicationService.view(view, ApplicationService.require(view, id)));
+                store.read(view -> ApplicationService.toView(view, ApplicationService.require(view, id)));
         return ResourceResponses.withEtag(response, application.version(), application);
     }
 

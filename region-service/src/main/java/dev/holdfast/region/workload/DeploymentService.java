@@ -181,7 +181,7 @@ final class DeploymentService {
                             .sum()
                     - instances.getOrDefault(false, 0L);
             boolean replaces = instances.getOrDefault(true, 0L) > 0;
-            int nodes = settings.nodesIn(region);
+            int nodes = settings.nodeCountIn(region);
             int needed = replaces ? strategy.requiredCapacity(nodes) : nodes;
             if (needed > available) {
                 violations.addConflict(

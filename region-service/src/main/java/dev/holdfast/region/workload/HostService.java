@@ -37,14 +37,14 @@ final class HostService {
         this.documentProcessor = documentProcessor;
     }
 
-    static List<HostView> views(StateView view) {
+    static List<HostView> listViews(StateView view) {
         List<Instance> instances = view.resources(RegionResources.INSTANCE);
         return view.resources(RegionResources.HOST).stream()
                 .map(host -> HostView.of(host, instancesOn(host.id(), instances).size()))
                 .toList();
     }
 
-    static HostView view(StateView view, HostId id) {
+    static HostView readView(StateView view, HostId id) {
         return HostView.of(
                 require(view, id),
                 instancesOn(id, view.resources(RegionResources.INSTANCE)).size());
@@ -74,11 +74,11 @@ final class HostService {
                 declared.firstPort(),
                 declared.capacity(),
                 existing.map(Host::version).orElse(Revision.NONE));
-        Host stored = existing.filter(desired::equals).orElseGet(() -> put(change, existing, desired));
+        Host stored = existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired));
         return ResourceResponses.createdOrUpdated(existing, HostView.of(stored, instances.size()), stored.version());
     }
 
-    private Host put(StateChange change, Optional<Host> before, Host after) {
+    private Host saveAndJournal(StateChange change, Optional<Host> before, Host after) {
         Map<String, Object> changes = DocumentDiff.between(
                 before.map(HostDeclaration::of)
                         .map(documentProcessor::toFieldMap)

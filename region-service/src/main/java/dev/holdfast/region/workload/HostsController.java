@@ -56,13 +56,13 @@ class HostsController {
             @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
             @RequestParam Optional<HostId> after) {
         return Pagination.page(
-                store.read(HostService::views), host -> host.id().value(), after.map(HostId::value), limit);
+                store.read(HostService::listViews), host -> host.id().value(), after.map(HostId::value), limit);
     }
 
     @GetMapping("/{id}")
     @Operation(operationId = "getHost", summary = "Get a host")
     HostView get(@PathVariable HostId id, HttpServletResponse response) {
-        HostView host = store.read(view -> HostService.view(view, id));
+        HostView host = store.read(view -> HostService.readView(view, id));
         return ResourceResponses.withEtag(response, host.version(), host);
     }
 

@@ -215,7 +215,7 @@ class DeclarationValidationTest {
 
     @Test
     void planListsAddedChangedAndRemovedNodes() {
-        Cluster present = new Cluster(SHOP, declaration("{}").settings(), new Revision(4));
+        Cluster present = new Cluster(SHOP, declaration("{}").toSettings(), new Revision(4));
         Node unchanged = node("n1", "10.0.0.1:80");
         Node moved = node("n2", "10.0.0.2:80");
         Node removed = node("n3", "10.0.0.3:80");
@@ -238,7 +238,7 @@ class DeclarationValidationTest {
 
     @Test
     void servingNodesStaySynchronizedWhenHookIsAdded() {
-        Cluster present = new Cluster(SHOP, declaration("{}").settings(), new Revision(4));
+        Cluster present = new Cluster(SHOP, declaration("{}").toSettings(), new Revision(4));
         Node serves = node("n1", "10.0.0.1:80");
         Node servesAndChanges = node("n2", "10.0.0.2:80");
         Node isDown = node("n3", "10.0.0.3:80");
@@ -315,7 +315,7 @@ class DeclarationValidationTest {
     private static List<FieldError> check(String declaration) {
         Violations violations = new Violations();
         ExistingResources existingResources = ExistingResources.of(
-                List.of(EU), List.of(new Cluster(CART, declaration("{}").settings(), new Revision(2))), List.of());
+                List.of(EU), List.of(new Cluster(CART, declaration("{}").toSettings(), new Revision(2))), List.of());
         ClusterValidator.check(SHOP, declaration(declaration), existingResources, violations);
         return violations.all();
     }

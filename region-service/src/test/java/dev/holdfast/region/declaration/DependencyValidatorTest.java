@@ -21,7 +21,7 @@ class DependencyValidatorTest {
     }
 
     private static Cluster cluster(String id, String json) {
-        return new Cluster(new ClusterId(id), declaration(json).settings(), new Revision(1));
+        return new Cluster(new ClusterId(id), declaration(json).toSettings(), new Revision(1));
     }
 
     private static List<FieldError> check(String json) {

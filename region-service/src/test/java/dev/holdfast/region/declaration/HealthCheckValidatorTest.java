@@ -95,7 +95,7 @@ class HealthCheckValidatorTest {
 
     @Test
     void masksSecretAndResolvesItFromStoredCheck() {
-        ClusterSettings settings = declaration("{'authorization': 'Bearer me'}").settings();
+        ClusterSettings settings = declaration("{'authorization': 'Bearer me'}").toSettings();
         HealthCheck masked = settings.withMaskedSecrets().check();
         assertThat(masked.authorization()).contains("***");
         assertThat(settings.check().toString()).doesNotContain("Bearer");

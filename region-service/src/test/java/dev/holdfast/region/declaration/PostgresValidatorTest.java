@@ -167,8 +167,8 @@ class PostgresValidatorTest {
                 declaration("{'postgresql': {'listeners': {'readWrite': 5432, 'readOnly': 5433}}}");
 
         assertThat(check(declared)).isEmpty();
-        assertThat(declared.settings()).isEqualTo(defaults.settings());
-        assertThat(declared.nodes().getFirst().failover().priority()).isEqualTo(FailoverTraits.DEFAULT_PRIORITY);
+        assertThat(declared.toSettings()).isEqualTo(defaults.toSettings());
+        assertThat(declared.nodes().getFirst().toFailoverTraits().priority()).isEqualTo(FailoverTraits.DEFAULT_PRIORITY);
     }
 
     private static List<FieldError> check(String declaration) {
@@ -188,7 +188,7 @@ class PostgresValidatorTest {
     }
 
     private static Cluster cluster(String id, String declaration) {
-        return new Cluster(new ClusterId(id), declaration(declaration).settings(), new Revision(2));
+        return new Cluster(new ClusterId(id), declaration(declaration).toSettings(), new Revision(2));
     }
 
     private static ClusterDeclaration declaration(String json) {

@@ -143,7 +143,7 @@ class PublicationValidatorTest {
     }
 
     private static Cluster cluster(String id, String declaration) {
-        return new Cluster(new ClusterId(id), declaration(declaration).settings(), new Revision(2));
+        return new Cluster(new ClusterId(id), declaration(declaration).toSettings(), new Revision(2));
     }
 
     private static ClusterDeclaration declaration(String json) {

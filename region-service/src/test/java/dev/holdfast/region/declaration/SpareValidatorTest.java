@@ -90,7 +90,7 @@ class SpareValidatorTest {
                 .map(node -> NodeMapper.fromDeclaration(node.id().orElseThrow(), SHOP, node, Optional.empty()))
                 .toList();
         ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
-                new Cluster(SHOP, declared.settings(), new Revision(1)), nodes, List.of(), Optional.empty());
+                new Cluster(SHOP, declared.toSettings(), new Revision(1)), nodes, List.of(), Optional.empty());
         NodeDeclaration spare = declared.nodes().getLast();
 
         Violations violations = new Violations();

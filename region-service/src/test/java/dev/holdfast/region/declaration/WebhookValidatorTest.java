@@ -108,7 +108,7 @@ class WebhookValidatorTest {
             })
     void allowsAddingOrRemovingWebhookOnlyInClusterWithSpares(String present, String declared, @Nullable String field) {
         ClusterSettings settings =
-                declaration("{" + present.replace("H", HOOKS) + "}").settings();
+                declaration("{" + present.replace("H", HOOKS) + "}").toSettings();
         ClusterState.ClusterSnapshot clusterSnapshot = ClusterState.ClusterSnapshot.of(
                 new Cluster(MAIL, settings, new Revision(1)), List.of(), List.of(), Optional.empty());
         Violations violations = new Violations();
@@ -124,7 +124,7 @@ class WebhookValidatorTest {
         ClusterSettings stored = declaration(
                         "{" + spares + "'webhook': {" + HOOKS + ", 'authorization': 'Bearer it', 'hooks':"
                                 + " [{'name': 'ask', 'url': 'http://hooks/a', 'when': 'BEFORE', 'authorization': 'Bearer that'}]}}")
-                .settings();
+                .toSettings();
         ClusterDeclaration masked = ClusterDeclaration.of(MAIL, stored, List.of());
         assertThat(HoldfastJson.jsonMapper().writeValueAsString(masked)).doesNotContain("Bearer");
 
@@ -133,7 +133,7 @@ class WebhookValidatorTest {
                 HookSecretResolver.resolveWebhookSecrets(masked.webhook(), Optional.of(stored), none);
         assertThat(none.all()).isEmpty();
         assertThat(restored).isEqualTo(stored.webhook());
-        assertThat(restored.map(WebhookSettings::failover)
+        assertThat(restored.map(WebhookSettings::toFailoverPolicy)
                         .flatMap(policy -> policy.hook("ask"))
                         .flatMap(FailoverHook::authorization))
                 .contains("Bearer that");

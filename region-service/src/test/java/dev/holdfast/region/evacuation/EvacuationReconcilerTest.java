@@ -86,7 +86,7 @@ class EvacuationReconcilerTest {
                 instrumented,
                 () -> store.<ClusterState>read(ClusterStateReplica::readAll),
                 new RegionTrafficPoller(() -> gateways, !gateways.isEmpty(), Runnable::run, this::nanos),
-                SETTINGS.limits());
+                SETTINGS.toThresholds());
         SwitchoverRequester requester = new SwitchoverRequester(
                 new ServiceReplicas<PrimariesApi>(() -> Map.of("failover", (cluster, request) -> {
                     throw new ResourceAccessException("this test has no databases");

@@ -31,7 +31,7 @@ class SwitchoverRequesterTest {
 
         requester.requestSwitchover(eu, db, candidates);
         requester.requestSwitchover(eu, db, candidates);
-        requester.forget(eu);
+        requester.clearAttempts(eu);
         requester.requestSwitchover(eu, db, candidates);
 
         var first = new PrimariesApi.SwitchoverCommand(candidates.getFirst(), "evacuation of region eu");

@@ -55,7 +55,7 @@ class JournalStreamTest {
     void disconnect() {
         client.shutdownNow();
         client.close();
-        await().until(() -> manager.count() == 0);
+        await().until(() -> manager.openStreamCount() == 0);
     }
 
     @Test

@@ -71,24 +71,24 @@ class RegionTrafficPollerTest {
         report("global", 10, 0);
         advanceAndPoll(0);
         advanceAndPoll(1);
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
         report("two", 10, 0);
         advanceAndPoll(1);
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
         advanceAndPoll(1);
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.COMPLETE);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.COMPLETE);
         reports.remove("one");
         for (int i = 0; i < 60; i++) {
             advanceAndPoll(1);
         }
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
         advanceAndPoll(1);
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.COMPLETE_EXCEPT_LOST);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.COMPLETE_EXCEPT_LOST);
         reports.clear();
         for (int i = 0; i < 70; i++) {
             advanceAndPoll(1);
         }
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
     }
 
     @Test
@@ -97,31 +97,31 @@ class RegionTrafficPollerTest {
         report("two", 5000, 10);
         report("global", 9000, 10);
         advanceAndPoll(0);
-        assertThat(poller.traffic().of(EU)).isEqualTo(ResponseRate.NONE);
+        assertThat(poller.trafficRates().of(EU)).isEqualTo(ResponseRate.NONE);
         report("one", 1100, 0);
         report("two", 5300, 40);
         report("global", 9400, 210);
         advanceAndPoll(10);
 
-        ResponseRate shop = poller.traffic().of(SHOP, EU);
+        ResponseRate shop = poller.trafficRates().of(SHOP, EU);
         assertThat(shop.perSecond()).isCloseTo(40, within(0.01));
         assertThat(shop.meanLatency()).isEqualTo(Duration.ofMillis(20));
-        assertThat(poller.traffic().of(EU).errorPercent()).isCloseTo(50, within(0.01));
+        assertThat(poller.trafficRates().of(EU).errorPercent()).isCloseTo(50, within(0.01));
 
         // One gateway has restarted, and the others have been unreachable for longer than the window.
         reports.clear();
         report("one", 30, 0);
         advanceAndPoll(11);
         advanceAndPoll(1);
-        assertThat(poller.traffic().of(SHOP, EU).perSecond()).isLessThan(3);
-        assertThat(poller.traffic().globalRates()).isEmpty();
+        assertThat(poller.trafficRates().of(SHOP, EU).perSecond()).isLessThan(3);
+        assertThat(poller.trafficRates().globalRates()).isEmpty();
     }
 
     @Test
     void trafficIsUnknownUntilAGatewayIsDiscovered() {
         gateways = Map.of();
         advanceAndPoll(1);
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
     }
 
     @Test
@@ -134,13 +134,13 @@ class RegionTrafficPollerTest {
 
         gateways = Map.of("two", gateway("two"));
         advanceAndPoll(1);
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.INCOMPLETE);
         report("two", 0, 0);
         advanceAndPoll(1);
         advanceAndPoll(1);
-        assertThat(poller.traffic().coverage()).isEqualTo(TrafficRates.Coverage.COMPLETE);
-        assertThat(poller.traffic().of(SHOP, EU).perSecond()).isCloseTo(100, within(0.01));
+        assertThat(poller.trafficRates().coverage()).isEqualTo(TrafficRates.Coverage.COMPLETE);
+        assertThat(poller.trafficRates().of(SHOP, EU).perSecond()).isCloseTo(100, within(0.01));
         advanceAndPoll(10);
-        assertThat(poller.traffic().of(SHOP, EU).perSecond()).isZero();
+        assertThat(poller.trafficRates().of(SHOP, EU).perSecond()).isZero();
     }
 }

@@ -104,6 +104,6 @@ class RetentionReconcilerTest {
 
     private Controller<String> newController(String holder) {
         return new ReconcilerRuntime(store, store, holder, () -> 0, new SimpleMeterRegistry())
-                .controller(RetentionReconciler.OPTIONS, new RetentionReconciler(store, settings));
+                .newController(RetentionReconciler.OPTIONS, new RetentionReconciler(store, settings));
     }
 }

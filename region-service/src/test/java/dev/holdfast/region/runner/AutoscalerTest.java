@@ -67,7 +67,7 @@ class AutoscalerTest {
 
     private final Controller<ClusterId> controller = new ReconcilerRuntime(
                     store, store, "me", () -> 0, new SimpleMeterRegistry())
-            .controller(
+            .newController(
                     new ControllerOptions("scaling", 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
                     new Reconciler<ClusterId>() {
                         @Override

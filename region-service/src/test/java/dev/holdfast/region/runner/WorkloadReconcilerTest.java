@@ -275,12 +275,12 @@ class WorkloadReconcilerTest {
         runTicks(10);
         deploy(2);
         runTicks(3);
-        assertThat(gateways.traffic(SHOP)).isNotEmpty();
+        assertThat(gateways.trafficByGateway(SHOP)).isNotEmpty();
         clock.advance(TICK.multipliedBy(4));
         reconciler = newReconciler();
         runTicks(1);
         first.controller().runOnce();
-        assertThat(gateways.traffic(SHOP)).isEmpty();
+        assertThat(gateways.trafficByGateway(SHOP)).isEmpty();
     }
 
     @Test

@@ -144,7 +144,7 @@ class SynchronizationDeciderTest {
     private static ClusterSettings settings(String declaration) {
         return HoldfastJson.jsonMapper()
                 .readValue(declaration, ClusterDeclaration.class)
-                .settings();
+                .toSettings();
     }
 
     private static Optional<NodeHealth> health(HealthStatus status, long incarnation) {

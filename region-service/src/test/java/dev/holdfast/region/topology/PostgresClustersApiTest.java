@@ -152,7 +152,7 @@ class PostgresClustersApiTest extends ApiTest {
 
     private String secret() {
         return store.<Optional<Cluster>>read(view -> view.cluster(new ClusterId("orders")))
-                .flatMap(cluster -> cluster.settings().failover())
+                .flatMap(cluster -> cluster.settings().failoverPolicy())
                 .flatMap(policy -> policy.hook("ask"))
                 .flatMap(FailoverHook::authorization)
                 .orElseThrow();

@@ -53,7 +53,7 @@ class TrafficApiTest extends ApiTest {
                 .extractingPath("$.until")
                 .isNotNull();
         Fault fault = storedTraffic().fault().orElseThrow();
-        assertThat(fault.length()).isEqualTo(Duration.ofMinutes(5));
+        assertThat(fault.duration()).isEqualTo(Duration.ofMinutes(5));
         assertThat(fault.abort()).contains(503);
         assertThat(get(FAULT))
                 .hasStatusOk()

@@ -38,7 +38,7 @@ public final class RequiredScope {
         }
         String path = decode(rawPath);
         return Arrays.stream(Scope.values())
-                .anyMatch(scope -> authorities.contains(scope.authority()) && scope.lists(method, path));
+                .anyMatch(scope -> authorities.contains(scope.authority()) && scope.matchesRequest(method, path));
     }
 
     /**

@@ -78,7 +78,7 @@ public enum Scope {
         return TokenDirectory.sha256(id() + ":" + serviceToken);
     }
 
-    boolean lists(String method, String path) {
+    boolean matchesRequest(String method, String path) {
         String request = method + " " + path;
         return requests.stream().anyMatch(pattern -> pattern.matcher(request).matches());
     }

@@ -34,18 +34,18 @@ public final class DocumentProblems {
         return switch (e) {
             case UnrecognizedPropertyException unknown -> unknownField(unknown);
             case ValueInstantiationException rejected ->
-                ProblemException.ofField(ProblemCode.INVALID_VALUE, path(rejected), rejectionMessage(rejected));
+                ProblemException.ofField(ProblemCode.INVALID_VALUE, fieldPath(rejected), rejectionMessage(rejected));
             case MismatchedInputException mismatch ->
                 ProblemException.ofField(
                         ProblemCode.INVALID_VALUE,
-                        path(mismatch),
+                        fieldPath(mismatch),
                         mismatch.getPath().isEmpty()
                                 ? "must be a single object without trailing content"
                                 : expectedTypeMessage(mismatch.getTargetType()));
             case DatabindException other
             when !other.getPath().isEmpty() ->
-                ProblemException.ofField(ProblemCode.INVALID_VALUE, path(other), "has an invalid format");
-            default -> ProblemException.ofField(ProblemCode.MALFORMED_DOCUMENT, path(e), malformedMessage(e));
+                ProblemException.ofField(ProblemCode.INVALID_VALUE, fieldPath(other), "has an invalid format");
+            default -> ProblemException.ofField(ProblemCode.MALFORMED_DOCUMENT, fieldPath(e), malformedMessage(e));
         };
     }
 
@@ -58,7 +58,7 @@ public final class DocumentProblems {
                                         .map(String::valueOf)
                                         .sorted()
                                         .collect(Collectors.joining(", "));
-        return ProblemException.ofField(ProblemCode.UNKNOWN_FIELD, path(e), "is not a known field; " + known);
+        return ProblemException.ofField(ProblemCode.UNKNOWN_FIELD, fieldPath(e), "is not a known field; " + known);
     }
 
     private static String rejectionMessage(ValueInstantiationException e) {
@@ -117,7 +117,7 @@ public final class DocumentProblems {
     }
 
     /** Returns the path of the field, such as {@code nodes[2].address}, or {@code (document)} for the root. */
-    private static String path(JacksonException e) {
+    private static String fieldPath(JacksonException e) {
         List<JacksonException.Reference> references = e.getPath();
         StringBuilder path = new StringBuilder();
         for (JacksonException.Reference reference : references) {

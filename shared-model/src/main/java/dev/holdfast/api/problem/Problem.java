@@ -42,7 +42,7 @@ public record Problem(
                 thrown.detail(),
                 code.code(),
                 thrown.errors(),
-                thrown.rejection(),
+                thrown.rejectionCode(),
                 traceId);
     }
 }

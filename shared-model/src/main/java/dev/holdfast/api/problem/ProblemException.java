@@ -57,7 +57,7 @@ public class ProblemException extends RuntimeException {
     }
 
     /** Returns the rejection code, if the state of the primary caused the problem. */
-    public Optional<Rejection.Code> rejection() {
+    public Optional<Rejection.Code> rejectionCode() {
         return rejection;
     }
 }

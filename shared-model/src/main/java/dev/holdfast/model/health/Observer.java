@@ -15,7 +15,7 @@ public record Observer(
         ObserverId id, String location, int declaredObservers, boolean isolated, Instant heartbeatAt, boolean live) {
 
     /** Returns whether the observer's opinions count toward a quorum. */
-    public boolean votes() {
+    public boolean canVote() {
         return live && !isolated;
     }
 }

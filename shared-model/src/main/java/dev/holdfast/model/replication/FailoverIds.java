@@ -21,7 +21,7 @@ public final class FailoverIds {
     }
 
     /** Returns the cluster of a failover; empty if {@code id} is malformed. */
-    public static Optional<ClusterId> cluster(String id) {
+    public static Optional<ClusterId> parseClusterId(String id) {
         return Optional.of(id.substring(0, Math.max(0, id.lastIndexOf(INFIX))))
                 .filter(name -> name.matches(DnsLabel.PATTERN))
                 .map(ClusterId::new);

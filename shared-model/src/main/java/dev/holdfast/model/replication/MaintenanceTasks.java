@@ -59,7 +59,7 @@ public record MaintenanceTasks(Map<NodeId, Clone> clones, Map<NodeId, Restart> r
             return new Restart(id, by, until, State.REQUESTED, "");
         }
 
-        public Restart ended(State newState, String newDetail) {
+        public Restart withFinalState(State newState, String newDetail) {
             return new Restart(id, by, until, newState, newDetail);
         }
 

@@ -134,7 +134,7 @@ public record PrimaryState(
         return with().confirmed(true).history(next).build();
     }
 
-    public PrimaryState designate(
+    public PrimaryState designatePrimary(
             NodeId candidate, WalPosition from, SyncQuorum settings, SyncQuorum newGuaranteed, long step) {
         return new PrimaryState(
                 candidate,

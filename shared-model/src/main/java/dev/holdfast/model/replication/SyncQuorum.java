@@ -70,7 +70,7 @@ public record SyncQuorum(int required, Set<NodeId> standbys) {
      *
      * @param flushed the flush LSN of each connected standby
      */
-    public Optional<Lsn> confirmedBy(Map<NodeId, Lsn> flushed) {
+    public Optional<Lsn> confirmedLsn(Map<NodeId, Lsn> flushed) {
         return guaranteesNothing()
                 ? Optional.empty()
                 : standbys.stream()

@@ -72,7 +72,7 @@ public record WebhookSettings(
      * Returns the equivalent failover policy. The fence hook's response is the proof of fencing, and data durability is
      * not guaranteed.
      */
-    public FailoverPolicy failover() {
+    public FailoverPolicy toFailoverPolicy() {
         return new FailoverPolicy(
                 FailoverPolicy.Durability.FENCE,
                 1,

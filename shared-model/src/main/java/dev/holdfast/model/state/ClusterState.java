@@ -65,13 +65,13 @@ public record ClusterState(
      * are no longer declared are ignored.
      */
     public Optional<ClusterId> unavailableDependencyOf(ClusterId id) {
-        return ClusterDependencies.of(id, this::dependsOn).stream()
+        return ClusterDependencies.of(id, this::dependenciesOf).stream()
                 .filter(dependency ->
                         cluster(dependency).filter(ClusterSnapshot::unavailable).isPresent())
                 .findFirst();
     }
 
-    private List<ClusterId> dependsOn(ClusterId id) {
+    private List<ClusterId> dependenciesOf(ClusterId id) {
         return cluster(id)
                 .map(clusterSnapshot ->
                         clusterSnapshot.cluster().settings().check().dependsOn())
@@ -245,7 +245,7 @@ public record ClusterState(
         /**
          * Returns the node's relative share of traffic: proportional to its weight, and 10% of that if it is degraded.
          */
-        public int share(Node node) {
+        public int effectiveWeight(Node node) {
             boolean degraded = healthOf(node.id()).filter(NodeHealth::degraded).isPresent();
             return node.weight() * (degraded ? FULL_SHARE / 10 : FULL_SHARE);
         }

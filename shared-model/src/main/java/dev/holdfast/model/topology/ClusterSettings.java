@@ -82,11 +82,11 @@ public record ClusterSettings(
     }
 
     /** Returns the failover policy; empty if the cluster has no primary. */
-    public Optional<FailoverPolicy> failover() {
+    public Optional<FailoverPolicy> failoverPolicy() {
         return postgresql
                 .map(PostgresSettings::failover)
                 .or(() -> webhook.filter(any -> redundancy == Redundancy.ACTIVE_PASSIVE)
-                        .map(WebhookSettings::failover));
+                        .map(WebhookSettings::toFailoverPolicy));
     }
 
     /**
@@ -113,7 +113,7 @@ public record ClusterSettings(
                 .postgresql(postgresql.map(
                         settings -> settings.with(settings.failover().withMaskedSecrets())))
                 .webhook(webhook.map(settings -> settings.withMaskedSecret()
-                        .with(settings.failover().withMaskedSecrets().hooks())))
+                        .with(settings.toFailoverPolicy().withMaskedSecrets().hooks())))
                 .build();
     }
 

@@ -79,7 +79,7 @@ public record Node(
     public static final String RELEASE_LABEL = "release";
 
     /** Returns the number of the node's release; empty if the node was not created by a deployment. */
-    public Optional<Long> release() {
+    public Optional<Long> releaseNumber() {
         return Optional.ofNullable(labels.get(RELEASE_LABEL))
                 .filter(number -> number.matches("[1-9][0-9]{0,17}"))
                 .map(Long::valueOf);

@@ -26,39 +26,39 @@ public record Subnet(@JsonValue String value) {
 
     private static boolean isSubnet(String text) {
         try {
-            int length = length(text);
-            return length >= 0 && length <= bits(text);
+            int length = prefixLength(text);
+            return length >= 0 && length <= addressBits(text);
         } catch (IllegalArgumentException e) {
             return false;
         }
     }
 
-    private static String address(String text) {
+    private static String addressPart(String text) {
         int slash = text.indexOf('/');
         return slash < 0 ? text : text.substring(0, slash);
     }
 
-    private static int length(String text) {
+    private static int prefixLength(String text) {
         int slash = text.indexOf('/');
-        return slash < 0 ? bits(text) : Integer.parseInt(text.substring(slash + 1));
+        return slash < 0 ? addressBits(text) : Integer.parseInt(text.substring(slash + 1));
     }
 
-    private static int bits(String text) {
-        return InetAddress.ofLiteral(address(text)).getAddress().length * Byte.SIZE;
+    private static int addressBits(String text) {
+        return InetAddress.ofLiteral(addressPart(text)).getAddress().length * Byte.SIZE;
     }
 
     /** Returns the prefix length in bits. */
-    public int length() {
-        return length(value);
+    public int prefixLength() {
+        return prefixLength(value);
     }
 
     /** Returns the network address: the prefix bits, padded with zeros to the length of an address. */
-    public byte[] prefix() {
-        return prefix(InetAddress.ofLiteral(address(value)), length());
+    public byte[] prefixBytes() {
+        return prefixBytes(InetAddress.ofLiteral(addressPart(value)), prefixLength());
     }
 
     /** Returns the address with all bits after the first {@code length} set to zero. */
-    public static byte[] prefix(InetAddress address, int length) {
+    public static byte[] prefixBytes(InetAddress address, int length) {
         byte[] bytes = address.getAddress();
         int wholeBytes = length / Byte.SIZE;
         if (wholeBytes < bytes.length) {

@@ -17,7 +17,7 @@ public record Fault(
         Optional<Duration> delay, Optional<Integer> abort, int percent, Instant from, Instant until, String by) {
 
     /** Returns the duration of the fault, which is independent of clock skew. */
-    public Duration length() {
+    public Duration duration() {
         return Duration.between(from, until);
     }
 }

@@ -25,8 +25,8 @@ class SubnetTest {
     })
     void computesPrefixAndLength(String text, int length, String prefix) {
         Subnet subnet = new Subnet(text);
-        assertThat(subnet.length()).isEqualTo(length);
-        assertThat(HexFormat.of().formatHex(subnet.prefix())).isEqualTo(prefix);
+        assertThat(subnet.prefixLength()).isEqualTo(length);
+        assertThat(HexFormat.of().formatHex(subnet.prefixBytes())).isEqualTo(prefix);
     }
 
     @ParameterizedTest

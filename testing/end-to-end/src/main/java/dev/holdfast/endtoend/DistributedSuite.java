@@ -167,7 +167,7 @@ public final class DistributedSuite implements AutoCloseable {
                 store.dataDirectory().resolve("pg_hba.conf"),
                 "\nhost all all 10.0.0.0/8 scram-sha-256\n",
                 StandardOpenOption.APPEND);
-        ProcessDefinition embedded = store.process();
+        ProcessDefinition embedded = store.processDefinition();
         List<String> command = new ArrayList<>(embedded.command());
         command.addAll(List.of("-c", "listen_addresses=*"));
         supervisor.start(new ProcessDefinition(
@@ -301,7 +301,7 @@ public final class DistributedSuite implements AutoCloseable {
                 port,
                 command,
                 environment,
-                data.log(process),
+                data.logFile(process),
                 ReadinessProbe.httpGet(Http.CLIENT, readiness),
                 !service.equals(Services.AGENT), // A crashed node stays down until a test restarts it.
                 "TERM",
@@ -344,10 +344,10 @@ public final class DistributedSuite implements AutoCloseable {
     private List<Map<String, Object>> tokens() throws IOException {
         List<Map<String, Object>> tokens = new ArrayList<>();
         for (String scope : List.of(Secrets.ADMIN, "service", "gateway")) {
-            tokens.add(Services.token(scope, secrets.hash(scope), scope));
+            tokens.add(Services.tokenProperties(scope, secrets.hash(scope), scope));
         }
         for (String scope : List.of("gateway-stats", "node-control")) {
-            tokens.add(Services.token(scope, secrets.derivedHash("service", scope), scope));
+            tokens.add(Services.tokenProperties(scope, secrets.derivedHash("service", scope), scope));
         }
         return tokens;
     }

@@ -59,7 +59,7 @@ final class HostAgents implements AutoCloseable {
                 "holdfast.agent.state-directory",
                 state.toString(),
                 "holdfast.access.tokens",
-                List.of(Services.token(
+                List.of(Services.tokenProperties(
                         Services.REGION, digest(token.getBytes(StandardCharsets.UTF_8)), "host-control")));
         ProcessBuilder agent = new ProcessBuilder(
                         Jvm.executable(),

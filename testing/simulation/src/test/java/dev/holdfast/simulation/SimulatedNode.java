@@ -218,7 +218,7 @@ final class SimulatedNode {
     private Optional<WalPosition> confirmed(boolean isPrimary) {
         if (isPrimary) {
             commit.effective()
-                    .confirmedBy(commit.connected(world.now()))
+                    .confirmedLsn(commit.connected(world.now()))
                     .filter(lsn -> confirmed
                             .filter(highest -> highest.timeline() == timeline && lsn.isBefore(highest.flushed()))
                             .isEmpty())

@@ -45,7 +45,7 @@ public final class DnsClient {
         Message response = send(query);
         int code = response.getRcode();
         if (code != Rcode.NOERROR && code != Rcode.NXDOMAIN) {
-            throw rejected("the query for " + name, code);
+            throw rejectedException("the query for " + name, code);
         }
         if (!response.getHeader().getFlag(Flags.AA)) {
             throw new PublicationException(this + " is not authoritative for " + name);
@@ -61,7 +61,7 @@ public final class DnsClient {
         return switch (code) {
             case Rcode.NOERROR -> true;
             case Rcode.NXDOMAIN, Rcode.YXDOMAIN, Rcode.NXRRSET, Rcode.YXRRSET -> false;
-            default -> throw rejected("the update", code);
+            default -> throw rejectedException("the update", code);
         };
     }
 
@@ -89,7 +89,7 @@ public final class DnsClient {
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
 
-    private PublicationException rejected(String request, int code) {
+    private PublicationException rejectedException(String request, int code) {
         return new PublicationException(this + " rejected " + request + ": " + Rcode.string(code));
     }
 

@@ -71,18 +71,18 @@ public final class DnsEndpointProvider implements EndpointProvider {
     }
 
     @Override
-    public SortedMap<String, SortedSet<String>> content(DesiredEndpoints endpoints) {
-        return content(records(endpoints), declared.names());
+    public SortedMap<String, SortedSet<String>> toContent(DesiredEndpoints endpoints) {
+        return toContent(desiredRecords(endpoints), declared.names());
     }
 
     /**
      * Includes the names in the ownership record, because an undeclared name must be removed from it even if it has no
      * addresses.
      */
-    private SortedMap<String, SortedSet<String>> content(List<Record> addresses, List<DnsName> ownedNames) {
+    private SortedMap<String, SortedSet<String>> toContent(List<Record> addresses, List<DnsName> ownedNames) {
         Map<String, Collection<String>> content = new TreeMap<>();
         addresses.forEach(address ->
-                content.computeIfAbsent(key(address), key -> new TreeSet<>()).add(address.rdataToString()));
+                content.computeIfAbsent(recordKey(address), key -> new TreeSet<>()).add(address.rdataToString()));
         content.put(
                 ownershipRecordName() + " TXT",
                 ownedNames.stream().map(DnsName::value).toList());
@@ -100,17 +100,17 @@ public final class DnsEndpointProvider implements EndpointProvider {
                 txtRecords.isEmpty() ? OwnershipRecord.NONE : OwnershipRecord.of((TXTRecord) txtRecords.getFirst());
         List<Record> addresses = new ArrayList<>();
         for (DnsName name : managedNames(ownership)) {
-            addresses.addAll(client.query(dns(name), Type.A));
-            addresses.addAll(client.query(dns(name), Type.AAAA));
+            addresses.addAll(client.query(toName(name), Type.A));
+            addresses.addAll(client.query(toName(name), Type.AAAA));
         }
         return new PublishedState(
-                ownership.version(), content(addresses, ownership.names()), ownership.versionTokens());
+                ownership.version(), toContent(addresses, ownership.names()), ownership.versionTokens());
     }
 
     @Override
     public boolean replace(PublishedState expected, DesiredEndpoints endpoints) throws PublicationException {
         Update update = conditionalDelete(expected);
-        records(endpoints).forEach(update::add);
+        desiredRecords(endpoints).forEach(update::add);
         OwnershipRecord ownership = OwnershipRecord.of(endpoints.version(), declared.names());
         update.add(new TXTRecord(ownershipRecordName(), DClass.IN, ttl(), ownership.strings()));
         return client.update(update);
@@ -123,7 +123,7 @@ public final class DnsEndpointProvider implements EndpointProvider {
 
     /** Builds an update that deletes all published records if the state is still as expected. */
     private Update conditionalDelete(PublishedState expected) {
-        Update update = new Update(dns(declared.zone()));
+        Update update = new Update(toName(declared.zone()));
         OwnershipRecord ownership = OwnershipRecord.of(expected);
         if (ownership.strings().isEmpty()) {
             update.absent(ownershipRecordName(), Type.TXT);
@@ -132,10 +132,10 @@ public final class DnsEndpointProvider implements EndpointProvider {
         }
         update.delete(ownershipRecordName(), Type.TXT);
         for (DnsName name : managedNames(ownership)) {
-            update.delete(dns(name), Type.A);
-            update.delete(dns(name), Type.AAAA);
+            update.delete(toName(name), Type.A);
+            update.delete(toName(name), Type.AAAA);
             // A CNAME cannot coexist with other records.
-            update.delete(dns(name), Type.CNAME);
+            update.delete(toName(name), Type.CNAME);
         }
         return update;
     }
@@ -157,20 +157,20 @@ public final class DnsEndpointProvider implements EndpointProvider {
         return names;
     }
 
-    private List<Record> records(DesiredEndpoints endpoints) {
+    private List<Record> desiredRecords(DesiredEndpoints endpoints) {
         List<Record> records = new ArrayList<>();
-        declared.primary().ifPresent(name -> addTo(records, name, endpoints.primary().stream()));
+        declared.primary().ifPresent(name -> addAddressRecords(records, name, endpoints.primary().stream()));
         Stream.concat(declared.standbys().stream(), declared.nodes().stream())
-                .forEach(name -> addTo(records, name, endpoints.others().stream()));
+                .forEach(name -> addAddressRecords(records, name, endpoints.others().stream()));
         return records;
     }
 
-    private void addTo(List<Record> records, DnsName name, Stream<Endpoint> endpoints) {
+    private void addAddressRecords(List<Record> records, DnsName name, Stream<Endpoint> endpoints) {
         // Validation ensures that only IP addresses are published.
         endpoints
                 .flatMap(endpoint -> IpAddress.of(endpoint).stream())
                 .distinct()
-                .map(address -> record(dns(name), address))
+                .map(address -> record(toName(name), address))
                 .forEach(records::add);
     }
 
@@ -184,19 +184,19 @@ public final class DnsEndpointProvider implements EndpointProvider {
         return declared.ttl().toSeconds();
     }
 
-    private static String key(Record record) {
+    private static String recordKey(Record record) {
         return record.getName().toString() + " " + record.getTTL() + " " + Type.string(record.getType());
     }
 
     private Name ownershipRecordName() {
-        return dns(cluster + "._holdfast." + declared.zone());
+        return toName(cluster + "._holdfast." + declared.zone());
     }
 
-    private static Name dns(DnsName name) {
-        return dns(name.value());
+    private static Name toName(DnsName name) {
+        return toName(name.value());
     }
 
-    private static Name dns(String name) {
+    private static Name toName(String name) {
         try {
             return Name.fromString(name);
         } catch (TextParseException e) {

@@ -49,12 +49,12 @@ record OwnershipRecord(List<String> strings) {
                 return ownership;
             }
         } catch (IllegalArgumentException e) {
-            throw foreignRecord(found, e);
+            throw foreignRecordException(found, e);
         }
-        throw foreignRecord(found, null);
+        throw foreignRecordException(found, null);
     }
 
-    private static PublicationException foreignRecord(TXTRecord found, @Nullable Throwable cause) {
+    private static PublicationException foreignRecordException(TXTRecord found, @Nullable Throwable cause) {
         String message = "the TXT record at " + found.getName() + " was not written by Holdfast ("
                 + found.rdataToString() + "); remove it";
         return cause == null ? new PublicationException(message) : new PublicationException(message, cause);
@@ -73,18 +73,18 @@ record OwnershipRecord(List<String> strings) {
     }
 
     Optional<PublishedVersion> version() {
-        return number(EPOCH).flatMap(epoch -> number(REVISION).map(revision -> new PublishedVersion(epoch, revision)));
+        return longValueOf(EPOCH).flatMap(epoch -> longValueOf(REVISION).map(revision -> new PublishedVersion(epoch, revision)));
     }
 
     List<DnsName> names() {
-        return values(NAME).map(DnsName::parse).toList();
+        return valuesOf(NAME).map(DnsName::parse).toList();
     }
 
-    private Optional<Long> number(String key) {
-        return values(key).findFirst().map(Long::parseLong);
+    private Optional<Long> longValueOf(String key) {
+        return valuesOf(key).findFirst().map(Long::parseLong);
     }
 
-    private Stream<String> values(String key) {
+    private Stream<String> valuesOf(String key) {
         return strings.stream().filter(string -> string.startsWith(key)).map(string -> string.substring(key.length()));
     }
 }

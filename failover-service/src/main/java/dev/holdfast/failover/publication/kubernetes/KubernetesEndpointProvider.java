@@ -64,11 +64,11 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
     }
 
     @Override
-    public SortedMap<String, SortedSet<String>> content(DesiredEndpoints endpoints) {
-        return content(KubernetesObjects.of(cluster, declared, endpoints));
+    public SortedMap<String, SortedSet<String>> toContent(DesiredEndpoints endpoints) {
+        return toContent(KubernetesObjects.of(cluster, declared, endpoints));
     }
 
-    private static SortedMap<String, SortedSet<String>> content(Map<String, HasMetadata> objects) {
+    private static SortedMap<String, SortedSet<String>> toContent(Map<String, HasMetadata> objects) {
         Map<String, Collection<String>> content = new TreeMap<>();
         objects.forEach((key, object) -> content.put(key, KubernetesObjects.visibleContent(object)));
         return PublishedState.content(content);
@@ -84,9 +84,9 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
             }
         }
         Optional<PublishedVersion> newest = objects.values().stream()
-                .flatMap(object -> KubernetesObjects.version(object).stream())
+                .flatMap(object -> KubernetesObjects.publishedVersion(object).stream())
                 .max(PublishedVersion::compareTo);
-        return new PublishedState(newest, content(objects), versions(objects));
+        return new PublishedState(newest, toContent(objects), resourceVersions(objects));
     }
 
     @Override
@@ -101,14 +101,14 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
 
     private boolean apply(PublishedState observed, Map<String, HasMetadata> desired) throws PublicationException {
         Map<String, HasMetadata> existing = listObjects();
-        if (!versions(existing).equals(observed.versionTokens())) {
+        if (!resourceVersions(existing).equals(observed.versionTokens())) {
             return false;
         }
         try {
             if (!existing.keySet().containsAll(desired.keySet())) {
                 Map<String, String> expected = createMissing(existing, desired);
                 existing = listObjects();
-                if (!versions(existing).equals(expected)) {
+                if (!resourceVersions(existing).equals(expected)) {
                     return false;
                 }
             }
@@ -142,7 +142,7 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
      */
     private Map<String, String> createMissing(Map<String, HasMetadata> existing, Map<String, HasMetadata> desired)
             throws PublicationException {
-        Map<String, String> versions = new HashMap<>(versions(existing));
+        Map<String, String> versions = new HashMap<>(resourceVersions(existing));
         for (Map.Entry<String, HasMetadata> entry : desired.entrySet()) {
             if (!existing.containsKey(entry.getKey())) {
                 versions.put(entry.getKey(), create(KubernetesObjects.withoutEndpoints(entry.getValue())));
@@ -176,14 +176,14 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
                     .withLabels(labels)
                     .list()
                     .getItems()
-                    .forEach(slice -> objects.put(KubernetesObjects.key(slice), slice));
+                    .forEach(slice -> objects.put(KubernetesObjects.kindAndName(slice), slice));
             client.get()
                     .services()
                     .inNamespace(declared.namespace())
                     .withLabels(labels)
                     .list()
                     .getItems()
-                    .forEach(service -> objects.put(KubernetesObjects.key(service), service));
+                    .forEach(service -> objects.put(KubernetesObjects.kindAndName(service), service));
         } catch (KubernetesClientException e) {
             throw toPublicationException(e);
         }
@@ -204,7 +204,7 @@ public final class KubernetesEndpointProvider implements EndpointProvider {
         }
     }
 
-    private static Map<String, String> versions(Map<String, HasMetadata> objects) {
+    private static Map<String, String> resourceVersions(Map<String, HasMetadata> objects) {
         return objects.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,

@@ -54,7 +54,7 @@ final class KubernetesObjects {
             return new SliceKind(address instanceof Inet4Address ? "IPv4" : "IPv6", port);
         }
 
-        String suffix() {
+        String nameSuffix() {
             return "-" + family.toLowerCase(Locale.ROOT) + "-" + port;
         }
     }
@@ -71,27 +71,27 @@ final class KubernetesObjects {
     }
 
     /**
-     * Returns the desired objects by {@link #key}. The primary's slices come first, because they are the most urgent.
+     * Returns the desired objects by {@link #kindAndName}. The primary's slices come first, because they are the most urgent.
      */
     static Map<String, HasMetadata> of(ClusterId cluster, Publication.Kubernetes declared, DesiredEndpoints endpoints) {
         List<HasMetadata> objects = new ArrayList<>();
         declared.primary()
-                .ifPresent(service -> objects.addAll(slices(
-                        meta(cluster, declared, endpoints.version()),
+                .ifPresent(service -> objects.addAll(buildSlices(
+                        buildMetadata(cluster, declared, endpoints.version()),
                         service,
                         endpoints.primary().stream().toList())));
         declared.standbys()
                 .ifPresent(service -> objects.addAll(
-                        slices(meta(cluster, declared, endpoints.version()), service, endpoints.others())));
+                        buildSlices(buildMetadata(cluster, declared, endpoints.version()), service, endpoints.others())));
         declared.services()
                 .forEach(service ->
-                        objects.add(service(meta(cluster, declared, endpoints.version()), service, declared.port())));
+                        objects.add(buildService(buildMetadata(cluster, declared, endpoints.version()), service, declared.port())));
         Map<String, HasMetadata> byKey = new LinkedHashMap<>();
-        objects.forEach(object -> byKey.put(key(object), object));
+        objects.forEach(object -> byKey.put(kindAndName(object), object));
         return byKey;
     }
 
-    private static ObjectMeta meta(ClusterId cluster, Publication.Kubernetes declared, PublishedVersion version) {
+    private static ObjectMeta buildMetadata(ClusterId cluster, Publication.Kubernetes declared, PublishedVersion version) {
         return new ObjectMetaBuilder()
                 .withNamespace(declared.namespace())
                 .withLabels(ownerLabels(cluster))
@@ -103,7 +103,7 @@ final class KubernetesObjects {
                 .build();
     }
 
-    private static Service service(ObjectMeta meta, String name, int port) {
+    private static Service buildService(ObjectMeta meta, String name, int port) {
         return new ServiceBuilder()
                 .withMetadata(new ObjectMetaBuilder(meta).withName(name).build())
                 .withNewSpec()
@@ -117,7 +117,7 @@ final class KubernetesObjects {
                 .build();
     }
 
-    private static List<EndpointSlice> slices(ObjectMeta meta, String service, List<Endpoint> endpoints) {
+    private static List<EndpointSlice> buildSlices(ObjectMeta meta, String service, List<Endpoint> endpoints) {
         Map<SliceKind, List<String>> addresses = new LinkedHashMap<>();
         // Validation ensures that only IP addresses are published.
         endpoints.forEach(endpoint -> IpAddress.of(endpoint)
@@ -125,14 +125,14 @@ final class KubernetesObjects {
                         .computeIfAbsent(SliceKind.of(address, endpoint.port()), kind -> new ArrayList<>())
                         .add(address.getHostAddress())));
         return addresses.entrySet().stream()
-                .map(slice -> slice(meta, service, slice.getKey(), slice.getValue()))
+                .map(slice -> buildSlice(meta, service, slice.getKey(), slice.getValue()))
                 .toList();
     }
 
-    private static EndpointSlice slice(ObjectMeta meta, String service, SliceKind kind, List<String> addresses) {
+    private static EndpointSlice buildSlice(ObjectMeta meta, String service, SliceKind kind, List<String> addresses) {
         return new EndpointSliceBuilder()
                 .withMetadata(new ObjectMetaBuilder(meta)
-                        .withName(service + kind.suffix())
+                        .withName(service + kind.nameSuffix())
                         .addToLabels(SERVICE_NAME_LABEL, service)
                         .addToLabels(SLICE_MANAGED_BY_LABEL, "holdfast.dev")
                         .build())
@@ -158,12 +158,12 @@ final class KubernetesObjects {
     }
 
     /** Returns a key that identifies the object within its namespace. */
-    static String key(HasMetadata object) {
+    static String kindAndName(HasMetadata object) {
         return object.getKind() + " " + object.getMetadata().getName();
     }
 
     /** Returns the version in the object's annotations, or empty if there is none. */
-    static Optional<PublishedVersion> version(HasMetadata object) {
+    static Optional<PublishedVersion> publishedVersion(HasMetadata object) {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
         if (annotations == null
                 || !annotations.containsKey(EPOCH_ANNOTATION)
@@ -238,6 +238,6 @@ final class KubernetesObjects {
                     .withPorts(desiredSlice.getPorts())
                     .build();
         }
-        throw new IllegalArgumentException("cannot merge " + key(desired) + " into " + key(existing));
+        throw new IllegalArgumentException("cannot merge " + kindAndName(desired) + " into " + kindAndName(existing));
     }
 }

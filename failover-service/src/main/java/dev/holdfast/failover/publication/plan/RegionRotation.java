@@ -35,7 +35,7 @@ public record RegionRotation(Map<RegionId, Double> weights) {
                 .collect(Collectors.groupingBy(
                         Node::region,
                         Collectors.averagingDouble(node ->
-                                clusterSnapshot.share(node) * shares.getOrDefault(node.region(), 100) / 100.0))));
+                                clusterSnapshot.effectiveWeight(node) * shares.getOrDefault(node.region(), 100) / 100.0))));
     }
 
     /** Returns whether any region is omitted part of the time. */

@@ -69,7 +69,7 @@ class DnsEndpointProviderIT {
         assertThat(bind.txtRecords("plain._holdfast.example.org."))
                 .containsExactly("\"holdfast-epoch=1\" \"holdfast-revision=10\" \"name=plain-rw.example.org.\""
                         + " \"name=plain-ro.example.org.\"");
-        assertThat(provider.read().content()).isEqualTo(provider.content(endpoints));
+        assertThat(provider.read().content()).isEqualTo(provider.toContent(endpoints));
         assertThat(provider.read().version()).contains(new PublishedVersion(1, 10));
     }
 
@@ -152,12 +152,12 @@ class DnsEndpointProviderIT {
         DnsEndpointProvider without = provider("lonely", primaryOnly("lonely-rw"), ClusterState.EMPTY);
 
         assertThat(PublicationDecision.forDesired(
-                        Optional.of(primaryEndpoint), without.content(primaryEndpoint), without.read()))
+                        Optional.of(primaryEndpoint), without.toContent(primaryEndpoint), without.read()))
                 .isEqualTo(new PublicationDecision.Replace());
         without.replace(without.read(), primaryEndpoint);
 
         assertThat(PublicationDecision.forDesired(
-                        Optional.of(primaryEndpoint), without.content(primaryEndpoint), without.read()))
+                        Optional.of(primaryEndpoint), without.toContent(primaryEndpoint), without.read()))
                 .isEqualTo(new PublicationDecision.InEffect());
     }
 

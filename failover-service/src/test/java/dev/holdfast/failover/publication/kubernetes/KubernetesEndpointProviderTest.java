@@ -91,7 +91,7 @@ class KubernetesEndpointProviderTest {
         assertThat(addresses("orders-ro-ipv4-6000")).containsExactly("10.0.0.3");
         assertThat(slice("orders-ro-ipv4-6000").getPorts().getFirst().getPort()).isEqualTo(6000);
         assertThat(addresses("orders-ro-ipv6-5432")).containsExactly("fd00:0:0:0:0:0:0:4");
-        assertThat(provider().read().content()).isEqualTo(provider().content(endpoints));
+        assertThat(provider().read().content()).isEqualTo(provider().toContent(endpoints));
         assertThat(provider().read().version()).contains(new PublishedVersion(3, 30));
     }
 
@@ -229,7 +229,7 @@ class KubernetesEndpointProviderTest {
             throws PublicationException {
         for (int attempt = 0; attempt < 4; attempt++) {
             PublishedState published = provider.read();
-            if (published.content().equals(provider.content(endpoints))) {
+            if (published.content().equals(provider.toContent(endpoints))) {
                 return;
             }
             provider.replace(published, endpoints);
@@ -378,7 +378,7 @@ class KubernetesEndpointProviderTest {
             KubernetesEndpointProvider provider =
                     new KubernetesEndpointProvider(PublishedClusterFixture.ORDERS, DECLARED, lazy);
             assertThat(provider.name()).isEqualTo("Kubernetes namespace db");
-            assertThat(provider.content(endpoints(1, 1, "10.0.0.1:5432"))).isNotEmpty();
+            assertThat(provider.toContent(endpoints(1, 1, "10.0.0.1:5432"))).isNotEmpty();
             assertThat(created).hasValue(0);
             assertThat(lazy.get()).isSameAs(lazy.get());
             assertThat(created).hasValue(1);

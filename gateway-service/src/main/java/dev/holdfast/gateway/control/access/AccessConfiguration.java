@@ -58,15 +58,15 @@ public class AccessConfiguration {
     @Bean
     ReactiveOpaqueTokenIntrospector staticTokens(TokenDirectory tokens) {
         return token -> Mono.justOrEmpty(tokens.lookup(token))
-                .map(AccessConfiguration::principal)
+                .map(AccessConfiguration::toPrincipal)
                 .switchIfEmpty(Mono.error(() -> new BadOpaqueTokenException("unknown token")))
                 .cast(org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal.class);
     }
 
     @Bean
     SecurityWebFilterChain controlPort(ServerHttpSecurity http, ProblemWriter problemWriter) {
-        ServerAuthenticationEntryPoint unauthenticated = unauthenticated(problemWriter);
-        ServerAccessDeniedHandler forbidden = forbidden(problemWriter);
+        ServerAuthenticationEntryPoint unauthenticated = unauthenticatedEntryPoint(problemWriter);
+        ServerAccessDeniedHandler forbidden = accessDeniedHandler(problemWriter);
         return http.authorizeExchange(exchanges -> exchanges
                         .pathMatchers(HttpMethod.GET, PublicPages.PATHS)
                         .permitAll()
@@ -109,7 +109,7 @@ public class AccessConfiguration {
         return request.getPath().pathWithinApplication().value();
     }
 
-    private static ServerAuthenticationEntryPoint unauthenticated(ProblemWriter problemWriter) {
+    private static ServerAuthenticationEntryPoint unauthenticatedEntryPoint(ProblemWriter problemWriter) {
         return (exchange, failure) -> {
             exchange.getResponse().getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
             return problemWriter.write(
@@ -120,7 +120,7 @@ public class AccessConfiguration {
         };
     }
 
-    private static ServerAccessDeniedHandler forbidden(ProblemWriter problemWriter) {
+    private static ServerAccessDeniedHandler accessDeniedHandler(ProblemWriter problemWriter) {
         return (exchange, denied) -> {
             ServerHttpRequest request = exchange.getRequest();
             String scope = RequiredScope.of(request.getMethod().name(), path(request))
@@ -132,7 +132,7 @@ public class AccessConfiguration {
         };
     }
 
-    private static DefaultOAuth2AuthenticatedPrincipal principal(TokenHolder holder) {
+    private static DefaultOAuth2AuthenticatedPrincipal toPrincipal(TokenHolder holder) {
         return new DefaultOAuth2AuthenticatedPrincipal(
                 holder.name(),
                 Map.of(OAuth2TokenIntrospectionClaimNames.SUB, holder.name()),

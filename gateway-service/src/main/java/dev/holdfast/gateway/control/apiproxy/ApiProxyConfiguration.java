@@ -25,7 +25,7 @@ public class ApiProxyConfiguration {
     RouteLocator apiProxyRoutes(
             ServiceDirectory services, ApiProxySettings settings, ControlPlaneShutdownSignal shutdown) {
         List<Route> routes = Arrays.stream(UpstreamService.values())
-                .map(upstream -> route(upstream, services, settings, shutdown.signal()))
+                .map(upstream -> buildRoute(upstream, services, settings, shutdown.signal()))
                 .toList();
         return () -> Flux.fromIterable(routes);
     }
@@ -36,7 +36,7 @@ public class ApiProxyConfiguration {
         return client -> client.disableRetry(true).resolver(dns -> dns.cacheMaxTimeToLive(Endpoint.MAX_DNS_TTL));
     }
 
-    private static Route route(
+    private static Route buildRoute(
             UpstreamService upstream, ServiceDirectory services, ApiProxySettings settings, Mono<Void> shutdown) {
         ReplicaSelector<URI> replicaSelector = new ReplicaSelector<>(settings.avoidFailedFor(), System::nanoTime);
         // The URI is a placeholder, which the replica filter replaces with a real address.

@@ -71,16 +71,16 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                     ProblemCode.SERVICE_UNAVAILABLE,
                     "No replica of " + upstream.service() + " is configured or ready."));
         }
-        return attempt(order, exchange, chain);
+        return tryReplicas(order, exchange, chain);
     }
 
-    private Mono<Void> attempt(List<URI> untried, ServerWebExchange exchange, GatewayFilterChain chain) {
+    private Mono<Void> tryReplicas(List<URI> untried, ServerWebExchange exchange, GatewayFilterChain chain) {
         URI replica = untried.getFirst();
         List<URI> others = untried.subList(1, untried.size());
         ServerHttpRequest request = exchange.getRequest();
         boolean retryable = SAFE_METHODS.contains(request.getMethod());
 
-        exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, target(replica, request.getURI()));
+        exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, targetUri(replica, request.getURI()));
         Mono<Void> response = chain.filter(exchange);
         if (retryable && !others.isEmpty()) {
             response = response.timeout(perTryTimeout);
@@ -105,14 +105,14 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                             request.getMethod(),
                             failure.toString());
                     if (others.isEmpty() || (!retryable && !notSent)) {
-                        return Mono.error(unavailable(retryable || notSent));
+                        return Mono.error(unavailableProblem(retryable || notSent));
                     }
                     ServerWebExchangeUtils.reset(exchange);
-                    return attempt(others, exchange, chain);
+                    return tryReplicas(others, exchange, chain);
                 });
     }
 
-    private ProblemException unavailable(boolean safeToRetry) {
+    private ProblemException unavailableProblem(boolean safeToRetry) {
         String advice = safeToRetry
                 ? "Retry shortly."
                 : "The request may have been executed. Check the result before you retry, "
@@ -127,7 +127,7 @@ final class ReplicaRetryFilter implements GatewayFilter, Ordered {
                 || failure instanceof UnknownHostException;
     }
 
-    private static URI target(URI replica, URI requested) {
+    private static URI targetUri(URI replica, URI requested) {
         String base = replica.toString().replaceFirst("/+$", "");
         String query = requested.getRawQuery() == null ? "" : "?" + requested.getRawQuery();
         return URI.create(base + requested.getRawPath() + query);

@@ -50,36 +50,36 @@ final class RequestLimitsFilter implements GatewayFilter, Ordered {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
-        Mono<Void> forwarded = body(exchange)
+        Mono<Void> forwarded = readBody(exchange)
                 .flatMap(body -> chain.filter(exchange.mutate()
-                        .request(request(exchange, body))
-                        .response(response(exchange))
+                        .request(sanitizeRequest(exchange, body))
+                        .response(decorateResponse(exchange))
                         .build()));
         // The timeout does not apply to a stream that has started.
         Mono<Long> timeout = Mono.delay(settings.requestTimeout())
                 .flatMap(tick -> isStream(exchange.getResponse()) ? Mono.never() : Mono.just(tick));
-        return forwarded.timeout(timeout).onErrorMap(TimeoutException.class, e -> timedOut());
+        return forwarded.timeout(timeout).onErrorMap(TimeoutException.class, e -> timeoutProblem());
     }
 
-    private Mono<byte[]> body(ServerWebExchange exchange) {
+    private Mono<byte[]> readBody(ServerWebExchange exchange) {
         long maxBody = settings.maxBody().toBytes();
         if (exchange.getRequest().getHeaders().getContentLength() > maxBody) {
-            return Mono.error(tooLarge());
+            return Mono.error(tooLargeProblem());
         }
         return DataBufferUtils.join(exchange.getRequest().getBody(), (int) maxBody)
-                .map(RequestLimitsFilter::bytes)
+                .map(RequestLimitsFilter::toBytes)
                 .defaultIfEmpty(new byte[0])
-                .onErrorMap(DataBufferLimitException.class, e -> tooLarge());
+                .onErrorMap(DataBufferLimitException.class, e -> tooLargeProblem());
     }
 
-    private static byte[] bytes(DataBuffer buffer) {
+    private static byte[] toBytes(DataBuffer buffer) {
         byte[] bytes = new byte[buffer.readableByteCount()];
         buffer.read(bytes);
         DataBufferUtils.release(buffer);
         return bytes;
     }
 
-    private static ServerHttpRequest request(ServerWebExchange exchange, byte[] body) {
+    private static ServerHttpRequest sanitizeRequest(ServerWebExchange exchange, byte[] body) {
         ServerHttpRequest sanitized = exchange.getRequest()
                 .mutate()
                 .headers(headers -> headers.remove(OnBehalfOf.HEADER))
@@ -96,7 +96,7 @@ final class RequestLimitsFilter implements GatewayFilter, Ordered {
     }
 
     /** Completes streaming responses, which are flushed incrementally, when the control plane shuts down. */
-    private ServerHttpResponse response(ServerWebExchange exchange) {
+    private ServerHttpResponse decorateResponse(ServerWebExchange exchange) {
         return new ServerHttpResponseDecorator(exchange.getResponse()) {
             @Override
             public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> body) {
@@ -111,13 +111,13 @@ final class RequestLimitsFilter implements GatewayFilter, Ordered {
                 response.getHeaders().getContentType());
     }
 
-    private ProblemException tooLarge() {
+    private ProblemException tooLargeProblem() {
         return new ProblemException(
                 ProblemCode.DOCUMENT_TOO_LARGE,
                 "The request body must not exceed " + settings.maxBody().toBytes() + " bytes.");
     }
 
-    private ProblemException timedOut() {
+    private ProblemException timeoutProblem() {
         return new ProblemException(
                 ProblemCode.SERVICE_UNAVAILABLE,
                 upstream.service() + " did not respond within "

@@ -45,7 +45,7 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
             return problemWriter.write(exchange, problem.code(), problem.detail(), problem.errors());
         }
         if (failure instanceof ServerWebInputException inputError && inputError.getMethodParameter() != null) {
-            ProblemException problem = invalidParameter(inputError, inputError.getMethodParameter());
+            ProblemException problem = invalidParameterProblem(inputError, inputError.getMethodParameter());
             return problemWriter.write(exchange, problem.code(), problem.detail(), problem.errors());
         }
         if (failure instanceof ErrorResponse response
@@ -66,7 +66,7 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
                 List.of());
     }
 
-    private static ProblemException invalidParameter(ServerWebInputException inputError, MethodParameter parameter) {
+    private static ProblemException invalidParameterProblem(ServerWebInputException inputError, MethodParameter parameter) {
         Throwable root = inputError.getMostSpecificCause();
         String message = root instanceof IllegalArgumentException && root.getMessage() != null
                 ? root.getMessage()

@@ -99,7 +99,7 @@ final class GatewayClustersController {
         return new GatewayClusterView(
                 id,
                 outstanding,
-                Optional.of(admission.limit(limits)).filter(limit -> limit != AdaptiveConcurrencyLimit.NONE),
+                Optional.of(admission.effectiveLimit(limits)).filter(limit -> limit != AdaptiveConcurrencyLimit.NONE),
                 admission.isOverloaded(limits),
                 registry.isInPanic(id));
     }

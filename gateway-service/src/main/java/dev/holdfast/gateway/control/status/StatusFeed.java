@@ -46,7 +46,7 @@ final class StatusFeed {
         this.closing = closing;
         this.events = Flux.interval(Duration.ZERO, TICK)
                 .onBackpressureDrop()
-                .scan(Event.NONE, this::next)
+                .scan(Event.NONE, this::nextEvent)
                 .skip(1)
                 .distinctUntilChanged(Event::number)
                 .replay(1)
@@ -63,14 +63,14 @@ final class StatusFeed {
                     Event event = newest.get();
                     return event.equals(written.getAndSet(event))
                             ? Flux.empty()
-                            : Flux.just(buffer(event.frame(), buffers));
+                            : Flux.just(toBuffer(event.frame(), buffers));
                 }));
         Flux<Flux<DataBuffer>> heartbeats =
-                Flux.interval(HEARTBEAT).onBackpressureDrop().map(tick -> Flux.just(buffer(HEARTBEAT_FRAME, buffers)));
+                Flux.interval(HEARTBEAT).onBackpressureDrop().map(tick -> Flux.just(toBuffer(HEARTBEAT_FRAME, buffers)));
         return Flux.merge(changes, heartbeats).takeUntilOther(closing);
     }
 
-    private Event next(Event previous, long tick) {
+    private Event nextEvent(Event previous, long tick) {
         StatusView now = status.get();
         StatusView before = previous.view();
         boolean onlyCounts = before != null && now.withoutCounts().equals(before.withoutCounts());
@@ -81,7 +81,7 @@ final class StatusFeed {
         return new Event(previous.number() + 1, now, frame);
     }
 
-    private static DataBuffer buffer(String frame, DataBufferFactory buffers) {
+    private static DataBuffer toBuffer(String frame, DataBufferFactory buffers) {
         return buffers.wrap(frame.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -45,7 +45,7 @@ final class StatusProjection {
         List<ClusterStatus> clusters = state.clusters().values().stream()
                 .sorted(Comparator.comparing(
                         clusterSnapshot -> clusterSnapshot.cluster().id()))
-                .map(clusterSnapshot -> cluster(
+                .map(clusterSnapshot -> clusterStatus(
                         clusterSnapshot,
                         state.unavailableDependencyOf(clusterSnapshot.cluster().id()),
                         activity,
@@ -55,12 +55,12 @@ final class StatusProjection {
                 clusters.stream().flatMap(cluster -> cluster.members().stream()).toList();
         List<RegionStatus> regions = state.regions().stream()
                 .sorted(Comparator.comparing(Region::id))
-                .map(region -> region(region, nodes, state.off()))
+                .map(region -> regionStatus(region, nodes, state.off()))
                 .toList();
         return new StatusView(tableRevision, storeReachable, state.globalPause(), regions, clusters);
     }
 
-    private static RegionStatus region(Region region, List<NodeStatus> all, DisabledRegions regions) {
+    private static RegionStatus regionStatus(Region region, List<NodeStatus> all, DisabledRegions regions) {
         List<NodeStatus> nodes =
                 all.stream().filter(node -> node.region().equals(region.id())).toList();
         return new RegionStatus(
@@ -69,23 +69,23 @@ final class StatusProjection {
                 region.zones(),
                 regions.regions().contains(region.id()),
                 regions.shares().getOrDefault(region.id(), RoutingControl.FULL_SHARE),
-                distinct(nodes.stream()),
-                distinct(nodes.stream().filter(NodeStatus::takesTraffic)));
+                countDistinct(nodes.stream()),
+                countDistinct(nodes.stream().filter(NodeStatus::takesTraffic)));
     }
 
     /** On a global gateway, a regional gateway appears as a node of several clusters. */
-    private static int distinct(Stream<NodeStatus> nodes) {
+    private static int countDistinct(Stream<NodeStatus> nodes) {
         return Math.toIntExact(nodes.map(NodeStatus::id).distinct().count());
     }
 
-    private static ClusterStatus cluster(
+    private static ClusterStatus clusterStatus(
             ClusterState.ClusterSnapshot clusterSnapshot,
             Optional<ClusterId> lostDependency,
             Function<NodeId, GatewayNodeView> activity,
             Predicate<ClusterId> inPanic) {
         boolean panic = inPanic.test(clusterSnapshot.cluster().id());
         List<NodeStatus> nodes = clusterSnapshot.nodes().stream()
-                .map(node -> node(node, clusterSnapshot, activity.apply(node.id()), panic))
+                .map(node -> nodeStatus(node, clusterSnapshot, activity.apply(node.id()), panic))
                 .toList();
         return new ClusterStatus(
                 clusterSnapshot.cluster().id(),
@@ -100,7 +100,7 @@ final class StatusProjection {
                 nodes);
     }
 
-    private static NodeStatus node(
+    private static NodeStatus nodeStatus(
             Node node, ClusterState.ClusterSnapshot clusterSnapshot, GatewayNodeView routing, boolean panic) {
         Optional<NodeHealth> health = clusterSnapshot.healthOf(node.id());
         NodePhase phase = node.phase(clusterSnapshot.cluster().settings(), health);

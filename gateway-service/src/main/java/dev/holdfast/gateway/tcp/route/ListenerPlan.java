@@ -38,7 +38,7 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
         new TreeMap<>(state.clusters()).forEach((cluster, clusterSnapshot) -> {
             for (ListenerKind kind : ListenerKind.values()) {
                 ListenerId id = new ListenerId(cluster, kind);
-                kind.portIn(declared(clusterSnapshot)).ifPresent(port -> {
+                kind.portIn(declaredListeners(clusterSnapshot)).ifPresent(port -> {
                     ListenerId other = ports.get(port);
                     if (reservedPorts.contains(port)) {
                         unserved.add(new UnservedListener(id, port, "the port is reserved by the gateway"));
@@ -54,7 +54,7 @@ public record ListenerPlan(Map<Integer, ListenerId> ports, List<UnservedListener
     }
 
     /** Returns the declared listeners, or {@link Listeners#NONE} if the cluster is not PostgreSQL. */
-    public static Listeners declared(ClusterState.ClusterSnapshot clusterSnapshot) {
+    public static Listeners declaredListeners(ClusterState.ClusterSnapshot clusterSnapshot) {
         return clusterSnapshot
                 .cluster()
                 .settings()

@@ -54,7 +54,7 @@ public record ReadOnlyRoute(long epoch, List<Standby> standbys) implements TcpRo
                             eligible.stream()
                                     .map(node -> new Standby(
                                             TcpTarget.of(node),
-                                            clusterSnapshot.share(node),
+                                            clusterSnapshot.effectiveWeight(node),
                                             ready.contains(node)
                                                     && (allOff || !clusterSnapshot.isInDisabledRegion(node))))
                                     .toList());

@@ -18,7 +18,7 @@ public record TrackedPrimary(Optional<PrimaryRecord> record) {
      * Returns the state after reading {@code stored}. A missing primary resets the state, because a cluster that is
      * deleted and declared again restarts at epoch 1.
      */
-    public TrackedPrimary next(Optional<ClusterPrimary> stored) {
+    public TrackedPrimary advanceTo(Optional<ClusterPrimary> stored) {
         return isAheadOf(stored) ? this : new TrackedPrimary(stored.map(ClusterPrimary::record));
     }
 

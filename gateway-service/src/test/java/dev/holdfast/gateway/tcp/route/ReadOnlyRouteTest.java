@@ -42,11 +42,11 @@ class ReadOnlyRouteTest {
     }
 
     private static ReadOnlyRoute route(PostgresClusterBuilder cluster, Set<NodeId> withinLag) {
-        return ReadOnlyRoute.of(cluster.members(), TrackedPrimary.NONE.next(cluster.primary()), withinLag);
+        return ReadOnlyRoute.of(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary()), withinLag);
     }
 
     private static List<String> probedStandbys(PostgresClusterBuilder cluster) {
-        return ReadOnlyRoute.standbysToProbe(cluster.members(), TrackedPrimary.NONE.next(cluster.primary())).stream()
+        return ReadOnlyRoute.standbysToProbe(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary())).stream()
                 .map(node -> node.id().value())
                 .toList();
     }
@@ -112,7 +112,7 @@ class ReadOnlyRouteTest {
         cluster.put(TestClusters.in("elsewhere", cluster.nodes().get(2)), true);
         ClusterState.ClusterSnapshot clusterSnapshot =
                 cluster.members().withDisabledRegions(Set.of(new RegionId("elsewhere")));
-        TrackedPrimary trackedPrimary = TrackedPrimary.NONE.next(cluster.primary());
+        TrackedPrimary trackedPrimary = TrackedPrimary.NONE.advanceTo(cluster.primary());
 
         ReadOnlyRoute route = ReadOnlyRoute.of(clusterSnapshot, trackedPrimary, ALL);
         assertThat(spread(route, 6)).isEqualTo(Map.of(target(2), 3, target(4), 3));

@@ -33,7 +33,7 @@ class ReadWriteRouteTest {
     }
 
     private static ReadWriteRoute route(PostgresClusterBuilder cluster) {
-        return ReadWriteRoute.of(cluster.members(), TrackedPrimary.NONE.next(cluster.primary()));
+        return ReadWriteRoute.of(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary()));
     }
 
     private static Optional<TcpTarget> choice(TcpRoute route, TcpTarget... tried) {

@@ -22,16 +22,16 @@ class TrackedPrimaryTest {
     }
 
     private static TrackedPrimary tracking(PrimaryRecord record) {
-        return TrackedPrimary.NONE.next(PostgresClusterBuilder.stored(record));
+        return TrackedPrimary.NONE.advanceTo(PostgresClusterBuilder.stored(record));
     }
 
     @Test
     void acceptsNewerEpochOrStep() {
         TrackedPrimary first = tracking(record(3, 30, "n1"));
-        assertThat(first.next(PostgresClusterBuilder.stored(record(4, 31, "n2")))
+        assertThat(first.advanceTo(PostgresClusterBuilder.stored(record(4, 31, "n2")))
                         .record())
                 .contains(record(4, 31, "n2"));
-        assertThat(first.next(PostgresClusterBuilder.stored(record(3, 31, "n1")))
+        assertThat(first.advanceTo(PostgresClusterBuilder.stored(record(3, 31, "n1")))
                         .record())
                 .contains(record(3, 31, "n1"));
     }
@@ -39,9 +39,9 @@ class TrackedPrimaryTest {
     @Test
     void ignoresOlderRecordAfterStoreRollback() {
         TrackedPrimary tracked = tracking(record(3, 30, "n1"));
-        assertThat(tracked.next(PostgresClusterBuilder.stored(record(2, 29, "n2"))))
+        assertThat(tracked.advanceTo(PostgresClusterBuilder.stored(record(2, 29, "n2"))))
                 .isEqualTo(tracked);
-        assertThat(tracked.next(PostgresClusterBuilder.stored(record(3, 29, "n2"))))
+        assertThat(tracked.advanceTo(PostgresClusterBuilder.stored(record(3, 29, "n2"))))
                 .isEqualTo(tracked);
         assertThat(tracked.isAheadOf(PostgresClusterBuilder.stored(record(2, 29, "n2"))))
                 .isTrue();
@@ -52,8 +52,8 @@ class TrackedPrimaryTest {
     @Test
     void resetsWhenClusterIsDeclaredAgain() {
         TrackedPrimary tracked = tracking(record(9, 90, "n1"));
-        assertThat(tracked.next(Optional.empty())
-                        .next(PostgresClusterBuilder.stored(record(1, 1, "n2")))
+        assertThat(tracked.advanceTo(Optional.empty())
+                        .advanceTo(PostgresClusterBuilder.stored(record(1, 1, "n2")))
                         .record())
                 .contains(record(1, 1, "n2"));
     }
@@ -65,7 +65,7 @@ class TrackedPrimaryTest {
         TrackedPrimary tracked = TrackedPrimary.NONE;
         long highest = 0;
         for (int epoch : epochs) {
-            tracked = tracked.next(PostgresClusterBuilder.stored(record(epoch, epoch + steps, "n" + epoch)));
+            tracked = tracked.advanceTo(PostgresClusterBuilder.stored(record(epoch, epoch + steps, "n" + epoch)));
             highest = Math.max(highest, epoch);
             assertThat(tracked.record().orElseThrow().fencingToken().epoch()).isEqualTo(highest);
         }

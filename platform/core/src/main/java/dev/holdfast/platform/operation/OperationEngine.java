@@ -113,9 +113,9 @@ public final class OperationEngine implements Reconciler<OperationId> {
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {
-            if (context.failures() + 1 >= MAX_FAILURES) {
+            if (context.failureCount() + 1 >= MAX_FAILURES) {
                 log.error("Aborting operation {} after {} failures", id, MAX_FAILURES, e);
-                recordFinished(context.change(change -> abort(change, id, e)));
+                recordFinished(context.changeStore(change -> abort(change, id, e)));
             }
             throw e;
         }
@@ -222,7 +222,7 @@ public final class OperationEngine implements Reconciler<OperationId> {
                     recordFinished(decision.operation());
                 }
                 decision.actions().forEach(action -> handler.start(action, decision.now()));
-                decision.childrenToCancel().forEach(child -> context.change(change -> cancelChild(change, child)));
+                decision.childrenToCancel().forEach(child -> context.changeStore(change -> cancelChild(change, child)));
                 decision.childrenToStart().forEach((child, definition) -> startChild(context, child, definition));
             } catch (StoreUnavailableException e) {
                 observedSince = null;

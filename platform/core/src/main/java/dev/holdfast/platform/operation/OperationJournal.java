@@ -23,7 +23,7 @@ public final class OperationJournal {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
-    static JournalEntry started(Operation operation) {
+    static JournalEntry startedEntry(Operation operation) {
         List<String> steps =
                 operation.steps().stream().map(OperationJournal::name).toList();
         Map<String, Object> evidence =

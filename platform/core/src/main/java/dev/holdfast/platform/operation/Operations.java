@@ -68,7 +68,7 @@ public final class Operations {
                 Optional.empty(),
                 Optional.empty(),
                 Revision.NONE);
-        change.record(OperationJournal.started(operation));
+        change.record(OperationJournal.startedEntry(operation));
         return change.put(operation);
     }
 

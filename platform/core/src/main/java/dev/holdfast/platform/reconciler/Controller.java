@@ -127,9 +127,9 @@ public final class Controller<K> implements SmartLifecycle {
     @Override
     public synchronized void start() {
         if (!isRunning()) {
-            workers = executor("worker", options.workers());
+            workers = newExecutor("worker", options.workers());
             // Two threads, so that listing the keys cannot delay a renewal.
-            housekeeping = executor("housekeeping", 2);
+            housekeeping = newExecutor("housekeeping", 2);
             wakeAll();
             leaseTask.request();
         }
@@ -159,7 +159,7 @@ public final class Controller<K> implements SmartLifecycle {
         return workers != null;
     }
 
-    private ScheduledThreadPoolExecutor executor(String role, int threads) {
+    private ScheduledThreadPoolExecutor newExecutor(String role, int threads) {
         ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
                 threads,
                 Thread.ofPlatform()

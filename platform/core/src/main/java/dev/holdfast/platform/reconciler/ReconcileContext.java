@@ -56,7 +56,7 @@ public final class ReconcileContext {
     }
 
     /** Returns how many consecutive earlier calls for this key threw an unexpected exception or backed off. */
-    public int failures() {
+    public int failureCount() {
         return failures;
     }
 
@@ -85,7 +85,7 @@ public final class ReconcileContext {
      *
      * @throws LeaseLostException if another replica has been granted the lease
      */
-    public <T> T change(Function<? super StateChange, ? extends T> work) {
+    public <T> T changeStore(Function<? super StateChange, ? extends T> work) {
         return store.change(change -> {
             lease.ifPresent(change::requireLease);
             return work.apply(change);
@@ -108,7 +108,7 @@ public final class ReconcileContext {
         if (!hasChanges.test(tentative)) {
             return tentative;
         }
-        return change(change -> {
+        return changeStore(change -> {
             D decision = decide.apply(change);
             if (hasChanges.test(decision)) {
                 write.accept(change, decision);

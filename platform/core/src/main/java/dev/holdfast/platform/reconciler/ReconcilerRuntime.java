@@ -15,7 +15,7 @@ public record ReconcilerRuntime(
         ClusterStateStore store, Leases leases, String holder, LongSupplier nanoClock, MeterRegistry meters) {
 
     /** Returns a controller that is not started yet. Declare it as a bean to have Spring start and stop it. */
-    public <K> Controller<K> controller(ControllerOptions options, Reconciler<K> reconciler) {
+    public <K> Controller<K> newController(ControllerOptions options, Reconciler<K> reconciler) {
         return new Controller<>(this, options, reconciler);
     }
 }

@@ -95,7 +95,7 @@ public final class ClusterStateReplica implements AutoCloseable {
         this.store = store;
         this.state = initial;
         this.batchDelay = batchDelay;
-        this.follower = threads.newThread(this::follow);
+        this.follower = threads.newThread(this::followStore);
     }
 
     /** Adds a listener. It must return quickly, because the copy is not updated while it runs. */
@@ -156,7 +156,7 @@ public final class ClusterStateReplica implements AutoCloseable {
         }
     }
 
-    private void follow() {
+    private void followStore() {
         boolean synced = false;
         while (isOpen()) {
             try {

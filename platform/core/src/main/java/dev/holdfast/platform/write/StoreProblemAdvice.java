@@ -28,11 +28,11 @@ class StoreProblemAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> storeUnavailable(StoreUnavailableException e) {
+    ResponseEntity<Object> handleStoreUnavailable(StoreUnavailableException e) {
         log.warn("The state store is unavailable: {}", e.getMessage());
         HttpHeaders headers = new HttpHeaders();
         headers.set(HttpHeaders.RETRY_AFTER, "1");
-        return problems.entity(
+        return problems.problemResponse(
                 ProblemCode.STORE_UNAVAILABLE,
                 "The state store is unavailable. The change may or may not have been committed; retry with the same"
                         + " Idempotency-Key.",
@@ -41,16 +41,16 @@ class StoreProblemAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> staleVersion(StaleVersionException e) {
-        return problem(ProblemCode.STALE_VERSION, "The resource was modified concurrently. Read it again and retry.");
+    ResponseEntity<Object> handleStaleVersion(StaleVersionException e) {
+        return problemResponse(ProblemCode.STALE_VERSION, "The resource was modified concurrently. Read it again and retry.");
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> leaseLost(LeaseLostException e) {
-        return problem(ProblemCode.SERVICE_UNAVAILABLE, "Another replica has taken over. Retry the request.");
+    ResponseEntity<Object> handleLeaseLost(LeaseLostException e) {
+        return problemResponse(ProblemCode.SERVICE_UNAVAILABLE, "Another replica has taken over. Retry the request.");
     }
 
-    private ResponseEntity<Object> problem(ProblemCode code, String detail) {
-        return problems.entity(code, detail, List.of(), new HttpHeaders());
+    private ResponseEntity<Object> problemResponse(ProblemCode code, String detail) {
+        return problems.problemResponse(code, detail, List.of(), new HttpHeaders());
     }
 }

@@ -334,7 +334,7 @@ class OperationEngineTest {
                 ZoneOffset.UTC,
                 (_, _) -> Optional.of(locking("repository", step("job"))));
         return new ReconcilerRuntime(store, store, "scheduler", nanos::get, new SimpleMeterRegistry())
-                .controller(
+                .newController(
                         new ControllerOptions("schedules", 1, LEASE, SECOND),
                         new OperationScheduler(store, () -> Map.of("job", schedule)));
     }
@@ -352,7 +352,7 @@ class OperationEngineTest {
                 acted.put(step, holder);
             }
         };
-        return runtime.controller(
+        return runtime.newController(
                 new ControllerOptions("operations", 1, LEASE, SECOND),
                 new OperationEngine(
                         runtime,

@@ -274,7 +274,7 @@ class ControllerTest {
         Replica(String holder, String... initialKeys) {
             keys.addAll(List.of(initialKeys));
             controller = new ReconcilerRuntime(store, this, holder, nanos::get, meters)
-                    .controller(new ControllerOptions("test", 2, LEASE, RETRY), this);
+                    .newController(new ControllerOptions("test", 2, LEASE, RETRY), this);
         }
 
         double leasesLost() {

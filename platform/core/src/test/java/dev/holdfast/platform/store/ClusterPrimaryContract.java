@@ -53,7 +53,7 @@ abstract class ClusterPrimaryContract extends ResourceContract {
             .withRestart(
                     NODE_2,
                     MaintenanceTasks.Restart.requested("two", "me", SOME_TIME)
-                            .ended(MaintenanceTasks.Restart.State.ABORTED, "timed out"))
+                            .withFinalState(MaintenanceTasks.Restart.State.ABORTED, "timed out"))
             .with(new MaintenanceTasks.Rollout(
                     ServerParameters.digest(Map.of("work_mem", "8MB")),
                     Set.of("work_mem"),

@@ -83,7 +83,7 @@ abstract class CoordinationContract extends StoreContractBase {
         List<Observer> first = observers.heartbeat(observerId, "north/a", 3);
         assertThat(first).singleElement().satisfies(observer -> {
             assertThat(observer.live()).isTrue();
-            assertThat(observer.votes()).isTrue();
+            assertThat(observer.canVote()).isTrue();
             assertThat(observer.location()).isEqualTo("north/a");
             assertThat(observer.declaredObservers()).isEqualTo(3);
         });
@@ -94,7 +94,7 @@ abstract class CoordinationContract extends StoreContractBase {
                 .singleElement()
                 .satisfies(observer -> {
                     assertThat(observer.isolated()).isTrue();
-                    assertThat(observer.votes()).isFalse();
+                    assertThat(observer.canVote()).isFalse();
                     assertThat(observer.location()).isEqualTo("north/b");
                 });
         change(change -> change.markIsolated(observerId, false));

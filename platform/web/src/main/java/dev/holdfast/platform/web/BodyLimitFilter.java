@@ -27,13 +27,13 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         if (request.getContentLengthLong() > MAX_BODY_BYTES) {
-            problems.write(response, ProblemCode.DOCUMENT_TOO_LARGE, detail());
+            problems.write(response, ProblemCode.DOCUMENT_TOO_LARGE, tooLargeMessage());
             return;
         }
         chain.doFilter(new LimitedRequest(request), response);
     }
 
-    static String detail() {
+    static String tooLargeMessage() {
         return "The request body must not exceed " + MAX_BODY_BYTES + " bytes. Declare large clusters node by node.";
     }
 
@@ -61,18 +61,18 @@ final class BodyLimitFilter extends OncePerRequestFilter {
         @Override
         public int read() throws IOException {
             int next = body.read();
-            count(next < 0 ? 0 : 1);
+            countBytes(next < 0 ? 0 : 1);
             return next;
         }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
             int count = body.read(into, offset, length);
-            count(Math.max(count, 0));
+            countBytes(Math.max(count, 0));
             return count;
         }
 
-        private void count(int bytes) throws IOException {
+        private void countBytes(int bytes) throws IOException {
             read += bytes;
             if (read > MAX_BODY_BYTES) {
                 throw new BodyTooLargeException(MAX_BODY_BYTES);

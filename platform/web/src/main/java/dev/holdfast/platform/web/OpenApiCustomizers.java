@@ -56,10 +56,10 @@ class OpenApiCustomizers {
 
     @Bean
     GlobalOperationCustomizer failuresAndWriteHeaders() {
-        return OpenApiCustomizers::describe;
+        return OpenApiCustomizers::documentOperation;
     }
 
-    private static Operation describe(Operation operation, HandlerMethod method) {
+    private static Operation documentOperation(Operation operation, HandlerMethod method) {
         Map<String, String> problems = new LinkedHashMap<>(COMMON_PROBLEMS);
         boolean writes = Arrays.stream(method.getMethodParameters())
                 .anyMatch(parameter -> parameter.getParameterType() == WriteRequest.class);
@@ -85,11 +85,11 @@ class OpenApiCustomizers {
                                     "Validates and previews the change without applying it. Defaults to `false`."));
         }
         problems.forEach(
-                (status, description) -> operation.getResponses().computeIfAbsent(status, any -> problem(description)));
+                (status, description) -> operation.getResponses().computeIfAbsent(status, any -> problemResponse(description)));
         return operation;
     }
 
-    private static ApiResponse problem(String description) {
+    private static ApiResponse problemResponse(String description) {
         return new ApiResponse()
                 .description(description)
                 .content(new Content()

@@ -42,17 +42,17 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> problem(ProblemException e) {
+    ResponseEntity<Object> handleProblem(ProblemException e) {
         return problems.toResponse(e);
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> invalidParameter(MethodArgumentTypeMismatchException e) {
+    ResponseEntity<Object> handleInvalidParameter(MethodArgumentTypeMismatchException e) {
         return fieldProblem(ProblemCode.MALFORMED_REQUEST, e.getName(), expectedFormatMessage(e));
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> unexpected(Exception e) {
+    ResponseEntity<Object> handleUnexpected(Exception e) {
         log.error("a request failed unexpectedly", e);
         return problemResponse(
                 ProblemCode.INTERNAL_ERROR, "An unexpected error occurred. Search the log for the trace ID.");
@@ -63,14 +63,14 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             HttpMessageNotReadableException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof BodyTooLargeException) {
-                return problemResponse(ProblemCode.DOCUMENT_TOO_LARGE, BodyLimitFilter.detail());
+                return problemResponse(ProblemCode.DOCUMENT_TOO_LARGE, BodyLimitFilter.tooLargeMessage());
             }
             if (cause instanceof ProblemException problem) {
-                return problem(problem);
+                return handleProblem(problem);
             }
         }
         if (e.getCause() instanceof JacksonException jackson) {
-            return problem(DocumentProblems.of(jackson));
+            return handleProblem(DocumentProblems.of(jackson));
         }
         return fieldProblem(ProblemCode.MALFORMED_DOCUMENT, "(document)", "is missing or cannot be read");
     }
@@ -84,7 +84,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                         error.getField(), expectedFormatMessage(error.unwrap(TypeMismatchException.class))))
                 .toList();
         if (!unreadable.isEmpty()) {
-            return problems.entity(
+            return problems.problemResponse(
                     ProblemCode.MALFORMED_REQUEST,
                     unreadable.getFirst().field() + ": " + unreadable.getFirst().message(),
                     unreadable,
@@ -94,13 +94,13 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                 .map(error -> new FieldError(error.getField(), message(error)));
         Stream<FieldError> globalErrors = e.getBindingResult().getGlobalErrors().stream()
                 .map(error -> new FieldError("(document)", message(error)));
-        return violations(Stream.concat(fields, globalErrors));
+        return violationsResponse(Stream.concat(fields, globalErrors));
     }
 
     @Override
     protected ResponseEntity<Object> handleHandlerMethodValidationException(
             HandlerMethodValidationException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
-        return violations(e.getParameterValidationResults().stream().flatMap(ProblemAdvice::errors));
+        return violationsResponse(e.getParameterValidationResults().stream().flatMap(ProblemAdvice::fieldErrors));
     }
 
     /** Handles all other Spring exceptions. The HTTP status determines the problem code. */
@@ -122,9 +122,9 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             default -> status.is4xxClientError() ? ProblemCode.MALFORMED_REQUEST : ProblemCode.INTERNAL_ERROR;
         };
         if (code == ProblemCode.INTERNAL_ERROR) {
-            return unexpected(e);
+            return handleUnexpected(e);
         }
-        return problems.entity(code, detail(code, headers), List.of(), headers);
+        return problems.problemResponse(code, detail(code, headers), List.of(), headers);
     }
 
     private static String detail(ProblemCode code, HttpHeaders headers) {
@@ -136,16 +136,16 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         };
     }
 
-    private ResponseEntity<Object> violations(Stream<FieldError> found) {
+    private ResponseEntity<Object> violationsResponse(Stream<FieldError> found) {
         List<FieldError> errors =
                 found.sorted(Comparator.comparing(FieldError::field)).toList();
         String detail = errors.size() == 1
                 ? errors.getFirst().field() + ": " + errors.getFirst().message()
                 : errors.size() + " fields failed validation; see errors.";
-        return problems.entity(ProblemCode.VALIDATION_FAILED, detail, errors, new HttpHeaders());
+        return problems.problemResponse(ProblemCode.VALIDATION_FAILED, detail, errors, new HttpHeaders());
     }
 
-    private static Stream<FieldError> errors(ParameterValidationResult result) {
+    private static Stream<FieldError> fieldErrors(ParameterValidationResult result) {
         String parameter = String.valueOf(result.getMethodParameter().getParameterName());
         return result.getResolvableErrors().stream()
                 .map(error -> error instanceof org.springframework.validation.FieldError field
@@ -173,10 +173,10 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     }
 
     private ResponseEntity<Object> fieldProblem(ProblemCode code, String field, String message) {
-        return problem(ProblemException.ofField(code, field, message));
+        return handleProblem(ProblemException.ofField(code, field, message));
     }
 
     private ResponseEntity<Object> problemResponse(ProblemCode code, String detail) {
-        return problems.entity(code, detail, List.of(), new HttpHeaders());
+        return problems.problemResponse(code, detail, List.of(), new HttpHeaders());
     }
 }

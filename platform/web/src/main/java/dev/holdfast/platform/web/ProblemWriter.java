@@ -32,7 +32,7 @@ public final class ProblemWriter {
         return toResponse(problem, new HttpHeaders());
     }
 
-    public ResponseEntity<Object> entity(
+    public ResponseEntity<Object> problemResponse(
             ProblemCode code, String detail, List<FieldError> errors, HttpHeaders headers) {
         return toResponse(new ProblemException(code, detail, errors), headers);
     }

@@ -38,7 +38,7 @@ class SecurityConfiguration {
     @Bean
     OpaqueTokenIntrospector staticTokens(TokenDirectory tokens) {
         return token -> tokens.lookup(token)
-                .map(SecurityConfiguration::principal)
+                .map(SecurityConfiguration::toPrincipal)
                 .orElseThrow(() -> new BadOpaqueTokenException("unknown token"));
     }
 
@@ -84,7 +84,7 @@ class SecurityConfiguration {
                         RequiredScope.of(method, path).map(Scope::id).orElse("read"));
     }
 
-    private static DefaultOAuth2AuthenticatedPrincipal principal(TokenHolder holder) {
+    private static DefaultOAuth2AuthenticatedPrincipal toPrincipal(TokenHolder holder) {
         return new DefaultOAuth2AuthenticatedPrincipal(
                 holder.name(),
                 Map.of(OAuth2TokenIntrospectionClaimNames.SUB, holder.name()),

@@ -33,25 +33,25 @@ final class WriteRequestResolver implements HandlerMethodArgumentResolver {
             NativeWebRequest webRequest,
             @Nullable WebDataBinderFactory binders) {
         HttpServletRequest request = (HttpServletRequest) webRequest.getNativeRequest();
-        List<String> keys = headers(request, WriteRequest.IDEMPOTENCY_KEY_HEADER);
+        List<String> keys = headerValues(request, WriteRequest.IDEMPOTENCY_KEY_HEADER);
         if (keys.size() > 1) {
             throw ProblemException.ofField(
                     ProblemCode.MALFORMED_REQUEST, WriteRequest.IDEMPOTENCY_KEY_HEADER, "must not be repeated");
         }
         return new WriteRequest(
                 keys.stream().findFirst(),
-                target(request),
+                requestTarget(request),
                 Preconditions.parse(
-                        headers(request, HttpHeaders.IF_MATCH), headers(request, HttpHeaders.IF_NONE_MATCH)),
-                dryRun(Optional.ofNullable(request.getParameter(DRY_RUN))));
+                        headerValues(request, HttpHeaders.IF_MATCH), headerValues(request, HttpHeaders.IF_NONE_MATCH)),
+                parseDryRun(Optional.ofNullable(request.getParameter(DRY_RUN))));
     }
 
-    private static String target(HttpServletRequest request) {
+    private static String requestTarget(HttpServletRequest request) {
         String path = request.getMethod() + " " + request.getRequestURI();
         return request.getQueryString() == null ? path : path + "?" + request.getQueryString();
     }
 
-    private static boolean dryRun(Optional<String> given) {
+    private static boolean parseDryRun(Optional<String> given) {
         return given.map(value -> switch (value) {
                     case "true" -> true;
                     case "false" -> false;
@@ -61,7 +61,7 @@ final class WriteRequestResolver implements HandlerMethodArgumentResolver {
                 .orElse(false);
     }
 
-    private static List<String> headers(HttpServletRequest request, String name) {
+    private static List<String> headerValues(HttpServletRequest request, String name) {
         return Collections.list(request.getHeaders(name));
     }
 }

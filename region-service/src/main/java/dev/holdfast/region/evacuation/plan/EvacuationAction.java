@@ -32,7 +32,7 @@ public enum EvacuationAction {
                                 evacuation.withPaused(false, reason).transitionTo(Phase.FAILING_BACK, reason, now))
                         : Optional.of(evacuation).filter(current -> current.phase() == Phase.FAILING_BACK);
             case ABORT ->
-                evacuation.draining()
+                evacuation.drainsRegion()
                         ? Optional.of(evacuation.transitionTo(Phase.ENDED, reason, now))
                         : Optional.empty();
         };

@@ -95,7 +95,7 @@ public final class EvacuationDecider {
     private Optional<ControlSetting> expectedControl() {
         boolean untouched = evacuation.phase() == Phase.MOVING_PRIMARIES
                 || (evacuation.phase() == Phase.DRAINING && evacuation.stage() == 0);
-        int moved = evacuation.moved();
+        int moved = evacuation.movedPercent();
         return untouched
                 ? Optional.empty()
                 : Optional.of(moved == 100 ? ControlSetting.OFF : ControlSetting.on(100 - moved));

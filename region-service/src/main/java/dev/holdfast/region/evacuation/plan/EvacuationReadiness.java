@@ -66,7 +66,7 @@ public final class EvacuationReadiness {
     private static boolean isTrafficTarget(
             RegionId region, ClusterState.ClusterSnapshot clusterSnapshot, Evacuation evacuation) {
         boolean isEvacuated = region.equals(evacuation.region());
-        return evacuation.draining() ? !isEvacuated && !clusterSnapshot.off().contains(region) : isEvacuated;
+        return evacuation.drainsRegion() ? !isEvacuated && !clusterSnapshot.off().contains(region) : isEvacuated;
     }
 
     private static long countReady(RegionId region, ClusterState.ClusterSnapshot clusterSnapshot) {

@@ -123,7 +123,7 @@ public record RegionHealth(
 
         RemoteObservers(RegionId region, Evidence evidence) {
             this.voting = evidence.observers().stream()
-                    .filter(observer -> observer.votes() && !isIn(region, observer))
+                    .filter(observer -> observer.canVote() && !isIn(region, observer))
                     .map(Observer::id)
                     .collect(Collectors.toSet());
             this.declared = evidence.observers().stream()

@@ -69,7 +69,7 @@ public record ApplicationSettings(
     }
 
     /** Returns the number of instances in the region; 0 if the application does not run there. */
-    public int nodesIn(RegionId region) {
+    public int nodeCountIn(RegionId region) {
         RegionSettings regional = regions.get(region);
         return regional == null ? 0 : regional.nodes();
     }

@@ -123,7 +123,7 @@ public record Strategy(
     }
 
     /** Returns how many instances of the new release a step needs, out of {@code desired} in total. */
-    public int instancesAt(Step step, int desired) {
+    public int instanceCountAt(Step step, int desired) {
         return type == Type.CANARY ? Math.max(1, Math.ceilDiv(desired * step.share(), 100)) : desired;
     }
 }

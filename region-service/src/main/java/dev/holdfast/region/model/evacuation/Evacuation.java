@@ -78,17 +78,17 @@ public record Evacuation(
     }
 
     /** Returns whether the region still has traffic that is to be moved away. */
-    public boolean draining() {
+    public boolean drainsRegion() {
         return phase == Phase.MOVING_PRIMARIES || phase == Phase.DRAINING;
     }
 
     /** Returns whether traffic is about to shift away from the region or back to it. */
     public boolean movesTraffic() {
-        return draining() || phase == Phase.FAILING_BACK;
+        return drainsRegion() || phase == Phase.FAILING_BACK;
     }
 
     /** Returns the percentage of the region's traffic that is routed elsewhere. */
-    public int moved() {
+    public int movedPercent() {
         int atStage = stage == 0 ? 0 : plan.stages().get(stage - 1);
         return switch (phase) {
             case MOVING_PRIMARIES, ENDED -> 0;

@@ -107,7 +107,7 @@ class EvacuationDeciderTest {
             assertThat(share() < before && !otherRegionHealthy)
                     .as("traffic was moved away while no other region was healthy: %s", evacuation)
                     .isFalse();
-            assertThat(share() > before && evacuation.draining())
+            assertThat(share() > before && evacuation.drainsRegion())
                     .as("traffic increased while the region was being evacuated: %s", evacuation)
                     .isFalse();
             boolean planned = healthy && evacuation.phase() == Phase.DRAINING;

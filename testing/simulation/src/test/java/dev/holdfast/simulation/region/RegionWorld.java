@@ -437,7 +437,7 @@ final class RegionWorld {
     /** Returns the application if a region that is to receive traffic lacks ready instances. */
     private List<ClusterId> underprovisionedClusters(Evacuation running) {
         boolean lacksSome = regions.values().stream()
-                .filter(region -> region.id.equals(running.region()) != running.draining())
+                .filter(region -> region.id.equals(running.region()) != running.drainsRegion())
                 .anyMatch(region -> region.readyCount() < region.nodes);
         return lacksSome ? List.of(SHOP) : List.of();
     }

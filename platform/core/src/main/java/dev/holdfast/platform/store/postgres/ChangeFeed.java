@@ -61,7 +61,7 @@ final class ChangeFeed implements AutoCloseable {
     ChangeFeed(ConnectionSource connections, LongSupplier nanoClock, ThreadFactory threads) {
         this.connections = connections;
         this.nanoClock = nanoClock;
-        this.follower = threads.newThread(this::follow);
+        this.follower = threads.newThread(this::followChanges);
     }
 
     Revision awaitAfter(Revision known, Duration timeout) throws InterruptedException {
@@ -117,7 +117,7 @@ final class ChangeFeed implements AutoCloseable {
         follower.interrupt();
     }
 
-    private void follow() {
+    private void followChanges() {
         int attempt = 1;
         while (isOpen()) {
             try (Connection connection = connections.open();

@@ -14,7 +14,7 @@ final class JournalQuery {
 
     private JournalQuery() {}
 
-    static Specification<JournalRow> matching(JournalFilter filter, Optional<Revision> before) {
+    static Specification<JournalRow> toSpecification(JournalFilter filter, Optional<Revision> before) {
         return (row, query, criteria) -> {
             List<Predicate> predicates = new ArrayList<>();
             if (!filter.types().isEmpty()) {

@@ -112,7 +112,7 @@ class OperationRow {
                 new Revision(version));
     }
 
-    static Specification<OperationRow> matching(
+    static Specification<OperationRow> filterSpecification(
             Optional<ClusterId> cluster, Optional<OperationState> state, Optional<Revision> before) {
         return (row, query, criteria) -> {
             List<Predicate> predicates = new ArrayList<>();

@@ -189,7 +189,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         Map<String, Revision> versions = new HashMap<>();
         tables.jdbc()
                 .sql("SELECT id, version FROM node WHERE id = ANY(:ids)")
-                .param("ids", values(nodes))
+                .param("ids", toIdArray(nodes))
                 .query((ResultSet row) -> {
                     versions.put(row.getString("id"), new Revision(row.getLong("version")));
                 });
@@ -209,7 +209,7 @@ final class PostgresChange extends PostgresView implements StateChange {
         if (!nodes.isEmpty()) {
             tables.jdbc()
                     .sql("DELETE FROM node WHERE id = ANY(:ids)")
-                    .param("ids", values(nodes))
+                    .param("ids", toIdArray(nodes))
                     .update();
             tables.entities().clear();
         }

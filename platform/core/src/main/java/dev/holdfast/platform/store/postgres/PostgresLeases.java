@@ -25,7 +25,7 @@ final class PostgresLeases implements Leases {
      */
     @Override
     public List<Lease> acquireAll(Collection<String> names, String holder, Duration timeToLive) {
-        return transactions.autocommit(() -> jdbc.sql("""
+        return transactions.runInAutocommit(() -> jdbc.sql("""
                         WITH renewed AS (
                             UPDATE lease SET expires_at = now() + :millis * interval '1 millisecond'
                             WHERE name = ANY(:names) AND holder = :holder AND expires_at > now()
@@ -65,7 +65,7 @@ final class PostgresLeases implements Leases {
     @Override
     public void releaseAll(Collection<Lease> leases) {
         // The row is kept, so that the next grant has a higher fencing token.
-        transactions.autocommit(() -> jdbc.sql("""
+        transactions.runInAutocommit(() -> jdbc.sql("""
                         UPDATE lease SET expires_at = now()
                         WHERE (name, fencing_token) IN (SELECT * FROM unnest(:names, :tokens)) AND expires_at > now()""")
                 .param("names", leases.stream().map(Lease::name).toArray(String[]::new))
@@ -75,7 +75,7 @@ final class PostgresLeases implements Leases {
 
     @Override
     public int countHeld(String prefix) {
-        return transactions.autocommit(
+        return transactions.runInAutocommit(
                 () -> jdbc.sql("""
                         SELECT count(*) FROM lease
                         WHERE starts_with(name, :prefix) AND expires_at > clock_timestamp()""").param("prefix", prefix).query(Integer.class).single());

@@ -49,7 +49,7 @@ final class PostgresObserverRegistry implements ObserverRegistry {
                     .update();
             return jdbc.sql(SELECT.formatted("clock_timestamp()"))
                     .param("ttl", observerTtl.toMillis())
-                    .query(PostgresObserverRegistry::observer)
+                    .query(PostgresObserverRegistry::mapObserver)
                     .list();
         });
     }
@@ -59,11 +59,11 @@ final class PostgresObserverRegistry implements ObserverRegistry {
         return jdbc.sql(SELECT.formatted(":now"))
                 .param("now", now.atOffset(ZoneOffset.UTC))
                 .param("ttl", observerTtl.toMillis())
-                .query(PostgresObserverRegistry::observer)
+                .query(PostgresObserverRegistry::mapObserver)
                 .list();
     }
 
-    private static Observer observer(ResultSet row, int number) throws SQLException {
+    private static Observer mapObserver(ResultSet row, int number) throws SQLException {
         return new Observer(
                 new ObserverId(row.getString("id")),
                 row.getString("location"),

@@ -70,7 +70,7 @@ public class PostgresStoreAutoConfiguration {
             JdbcTemplate jdbc,
             DataSource dataSource,
             Optional<StoreMigration> migration) {
-        HikariDataSource pool = pool(dataSource);
+        HikariDataSource pool = requireHikariPool(dataSource);
         return new StoreTransactions(
                 manager,
                 jdbc,
@@ -85,7 +85,7 @@ public class PostgresStoreAutoConfiguration {
 
     @Bean
     ChangeFeed storeChangeFeed(DataSource dataSource) {
-        HikariDataSource pool = pool(dataSource);
+        HikariDataSource pool = requireHikariPool(dataSource);
         return new ChangeFeed(
                 () -> openDedicatedConnection(pool),
                 System::nanoTime,
@@ -158,7 +158,7 @@ public class PostgresStoreAutoConfiguration {
         }
     }
 
-    private static HikariDataSource pool(DataSource dataSource) {
+    private static HikariDataSource requireHikariPool(DataSource dataSource) {
         HikariDataSource pool =
                 DataSourceUnwrapper.unwrap(dataSource, HikariConfigMXBean.class, HikariDataSource.class);
         if (pool == null) {

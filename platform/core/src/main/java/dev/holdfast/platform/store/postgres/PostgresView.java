@@ -138,7 +138,7 @@ class PostgresView implements StateView {
 
     @Override
     public List<Node> nodes(Collection<NodeId> ids) {
-        return tables.nodes().findByIds(values(ids)).stream()
+        return tables.nodes().findByIds(toIdArray(ids)).stream()
                 .map(NodeRow::toNode)
                 .toList();
     }
@@ -276,7 +276,7 @@ class PostgresView implements StateView {
         return tables
                 .journal()
                 .findBy(
-                        JournalQuery.matching(filter, before),
+                        JournalQuery.toSpecification(filter, before),
                         query -> query.sortBy(Sort.by(Sort.Direction.DESC, "revision"))
                                 .limit(limit)
                                 .all())
@@ -313,7 +313,7 @@ class PostgresView implements StateView {
         return tables
                 .operations()
                 .findBy(
-                        OperationRow.matching(cluster, state, before),
+                        OperationRow.filterSpecification(cluster, state, before),
                         query -> query.sortBy(Sort.by(Sort.Direction.DESC, "version"))
                                 .limit(limit)
                                 .all())
@@ -350,7 +350,7 @@ class PostgresView implements StateView {
                 .orElse(Revision.NONE);
     }
 
-    static String[] values(Collection<NodeId> ids) {
+    static String[] toIdArray(Collection<NodeId> ids) {
         return ids.stream().map(NodeId::value).toArray(String[]::new);
     }
 

@@ -37,14 +37,14 @@ final class StoreExceptionTranslator {
     /** Returns whether the failure is a transient conflict with another transaction. */
     static boolean isRetryable(Throwable failure) {
         return findSqlException(failure)
-                .filter(e -> RETRYABLE.contains(state(e)))
+                .filter(e -> RETRYABLE.contains(sqlState(e)))
                 .isPresent();
     }
 
     /** Returns whether the connected server is not, or is no longer, the primary. */
     static boolean isReadOnlyServer(Throwable failure) {
         return findSqlException(failure)
-                .filter(e -> READ_ONLY_TRANSACTION.equals(state(e)))
+                .filter(e -> READ_ONLY_TRANSACTION.equals(sqlState(e)))
                 .isPresent();
     }
 
@@ -64,7 +64,7 @@ final class StoreExceptionTranslator {
     }
 
     private static RuntimeException translateSqlException(SQLException cause, RuntimeException failure) {
-        String state = state(cause);
+        String state = sqlState(cause);
         if (NOT_MIGRATED.contains(state)) {
             return new StoreUnavailableException(
                     "the cluster-state store has no tables yet; start a service with spring.flyway.enabled=true"
@@ -106,7 +106,7 @@ final class StoreExceptionTranslator {
         return Optional.empty();
     }
 
-    private static String state(SQLException failure) {
+    private static String sqlState(SQLException failure) {
         return failure.getSQLState() == null ? "" : failure.getSQLState();
     }
 }

@@ -91,7 +91,7 @@ final class StoreTransactions {
      * Runs one statement in a single round trip, so that it holds no locks while the client is paused. Only the socket
      * timeout bounds it, so the statement must not wait for transactions.
      */
-    <T> T autocommit(Supplier<? extends T> statement) {
+    <T> T runInAutocommit(Supplier<? extends T> statement) {
         return withRetries(statement);
     }
 

@@ -13,7 +13,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * @param panic whether the node was selected in panic mode
  * @param maxRequests maximum in-flight requests to the node, including this one
  */
-public record NodeInstance(RoutedCluster cluster, Target target, boolean panic, int maxRequests)
+public record SelectedNode(RoutedCluster cluster, Target target, boolean panic, int maxRequests)
         implements ServiceInstance {
 
     @Override
