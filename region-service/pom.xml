@@ -115,11 +115,9 @@
             <configuration>
               <classifier>decisions</classifier>
               <includes>
-                <include>dev/holdfast/region/model/**</include>
-                <include>dev/holdfast/region/rollout/**</include>
-                <include>dev/holdfast/region/scaling/**</include>
+                <include>dev/holdfast/region/*/model/**</include>
+                <include>dev/holdfast/region/*/decision/**</include>
                 <include>dev/holdfast/region/safety/**</include>
-                <include>dev/holdfast/region/evacuation/plan/**</include>
                 <include>dev/holdfast/region/load/ResponseRate*</include>
                 <include>dev/holdfast/region/load/RegionLoads*</include>
                 <include>dev/holdfast/region/load/TrafficRates*</include>

@@ -15,7 +15,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule operationDecisionsHaveNoSideEffects = classes()
             .that()
-            .resideInAPackage("dev.holdfast.failover.operation..")
+            .resideInAPackage("dev.holdfast.failover.maintenance.decision..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -27,7 +27,7 @@ class ArchitectureTest {
                     "dev.holdfast.platform.operation",
                     "dev.holdfast.platform.store.operation",
                     "dev.holdfast.model..",
-                    "dev.holdfast.failover.operation..");
+                    "dev.holdfast.failover.maintenance.decision..");
 
     @ArchTest
     static final ArchRule promotionDecisionsHaveNoSideEffects = classes()
@@ -44,7 +44,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule publicationDecisionsHaveNoSideEffects =
-            ArchitectureRules.hasNoSideEffects("dev.holdfast.failover.publication.plan..");
+            ArchitectureRules.hasNoSideEffects("dev.holdfast.failover.publication.decision..");
 
     @ArchTest
     static final ArchRule clocksRandomnessAndIdsAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;
@@ -61,4 +61,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.holdfast.failover.config..");
+
+    @ArchTest
+    static final ArchRule packagesHaveNoCycles = ArchitectureRules.NO_PACKAGE_CYCLES;
 }

@@ -1,7 +1,6 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.control.ControlPlane;
-import dev.holdfast.gateway.forwarding.DataPlane;
 import dev.holdfast.gateway.shutdown.ConnectionDrain;
 import java.util.HashMap;
 import java.util.Map;

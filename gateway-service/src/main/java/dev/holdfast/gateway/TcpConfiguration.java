@@ -1,6 +1,8 @@
 package dev.holdfast.gateway;
 
 import dev.holdfast.gateway.hints.HintSender;
+import dev.holdfast.gateway.settings.GatewaySettings;
+import dev.holdfast.gateway.settings.NanoClock;
 import dev.holdfast.gateway.tcp.TcpProxy;
 import dev.holdfast.gateway.tcp.TcpSettings;
 import dev.holdfast.gateway.tcp.route.ListenerPlan.UnservedListener;

@@ -2,7 +2,7 @@ package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.HashKey;
+import dev.holdfast.model.traffic.HashKey;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.List;

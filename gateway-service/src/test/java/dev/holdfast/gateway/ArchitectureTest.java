@@ -73,6 +73,9 @@ class ArchitectureTest {
                     "dev.holdfast.gateway.feed",
                     "dev.holdfast.gateway.forwarding",
                     "dev.holdfast.gateway.hints",
+                    "dev.holdfast.gateway.http",
+                    "dev.holdfast.gateway.transport",
+                    "dev.holdfast.gateway.warmup",
                     "dev.holdfast.gateway.overload",
                     "dev.holdfast.gateway.ratelimit",
                     "dev.holdfast.gateway.retry",
@@ -86,4 +89,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule doesNotDependOnOtherServices = ArchitectureRules.importsNoOtherServiceThan("gateway");
+
+    @ArchTest
+    static final ArchRule packagesHaveNoCycles = ArchitectureRules.NO_PACKAGE_CYCLES;
 }

@@ -2,11 +2,11 @@ package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.CacheSettings;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.traffic.CacheSettings;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
 import java.net.http.HttpResponse;

@@ -3,10 +3,10 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.Retries;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.model.traffic.Route;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.model.topology.CheckType;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.check.CheckType;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.id.NodeId;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;

@@ -3,8 +3,8 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.traffic.NodeProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.BalancingPolicy;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.BalancingPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.BalancingPolicy;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Priority;
-import dev.holdfast.model.topology.Route;
-import dev.holdfast.model.topology.StickyCookie;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.BalancingPolicy;
+import dev.holdfast.model.traffic.Priority;
+import dev.holdfast.model.traffic.Route;
+import dev.holdfast.model.traffic.StickyCookie;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

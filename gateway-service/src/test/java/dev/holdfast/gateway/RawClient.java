@@ -10,13 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** A socket client that can send arbitrary bytes, including invalid HTTP. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket;
 
-    RawClient(TestGateway gateway) {
+    public RawClient(TestGateway gateway) {
         this(gateway, "127.0.0.1");
     }
 
@@ -44,7 +44,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Sends the text, one byte per character. */
-    RawClient send(String text) {
+    public RawClient send(String text) {
         try {
             socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
             return this;
@@ -105,7 +105,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Reads until the peer closes the connection. */
-    String readAll() {
+    public String readAll() {
         try {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

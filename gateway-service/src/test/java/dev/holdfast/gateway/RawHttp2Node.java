@@ -1,6 +1,6 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.nio.file.Files;
 import java.nio.file.Path;

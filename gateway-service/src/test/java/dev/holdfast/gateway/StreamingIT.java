@@ -3,9 +3,9 @@ package dev.holdfast.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.holdfast.model.topology.CacheSettings;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.model.traffic.CacheSettings;
+import dev.holdfast.model.traffic.NodeProtocol;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;

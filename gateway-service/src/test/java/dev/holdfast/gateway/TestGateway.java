@@ -5,20 +5,20 @@ import dev.holdfast.gateway.feed.FeedTransport;
 import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
 import dev.holdfast.platform.feed.RoutingFeedServer;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
@@ -39,7 +39,7 @@ import org.awaitility.Awaitility;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** A complete gateway on free ports, with an in-memory store that tests write to in place of the other services. */
-final class TestGateway implements AutoCloseable {
+public final class TestGateway implements AutoCloseable {
 
     static final ClusterId SHOP = new ClusterId("shop");
     static final RegionId REGION = new RegionId("here");
@@ -73,7 +73,7 @@ final class TestGateway implements AutoCloseable {
         return store;
     }
 
-    static TestGateway start(Path directory, String... extraSettings) {
+    public static TestGateway start(Path directory, String... extraSettings) {
         return start(newStore(), directory, extraSettings);
     }
 
@@ -122,19 +122,19 @@ final class TestGateway implements AutoCloseable {
         return process;
     }
 
-    NodeActivity activity() {
+    public NodeActivity activity() {
         return process.shared().getBean(NodeActivity.class);
     }
 
     /** Returns the total number of in-flight requests to the nodes. */
-    int outstanding(List<TestNode> nodes) {
+    public int outstanding(List<TestNode> nodes) {
         return nodes.stream()
                 .mapToInt(node -> activity().nodeView(new NodeId(node.name())).outstanding())
                 .sum();
     }
 
     /** Declares the cluster with these nodes, odd ones in zone a and even ones in zone b, all healthy. */
-    void declare(ClusterSettings settings, List<TestNode> nodes) {
+    public void declare(ClusterSettings settings, List<TestNode> nodes) {
         declare(SHOP, settings, nodes);
     }
 
@@ -158,7 +158,7 @@ final class TestGateway implements AutoCloseable {
         }));
     }
 
-    void redeclare(ClusterSettings settings) {
+    public void redeclare(ClusterSettings settings) {
         change(change -> change.put(
                 new Cluster(SHOP, settings, change.cluster(SHOP).orElseThrow().version())));
     }
@@ -255,19 +255,19 @@ final class TestGateway implements AutoCloseable {
         return process.shared().getBean(RoutingFeedClient.class).isConnected();
     }
 
-    URI url(String path) {
+    public URI url(String path) {
         return URI.create("http://127.0.0.1:" + process.dataPort() + path);
     }
 
-    HttpResponse<String> get(String path) {
+    public HttpResponse<String> get(String path) {
         return send(HttpRequest.newBuilder(url(path)).GET());
     }
 
-    HttpResponse<String> post(String path, String body) {
+    public HttpResponse<String> post(String path, String body) {
         return send(HttpRequest.newBuilder(url(path)).POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
-    HttpResponse<String> send(HttpRequest.Builder request) {
+    public HttpResponse<String> send(HttpRequest.Builder request) {
         // Limit the whole exchange, because the request's own timeout covers only the headers.
         return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .orTimeout(10, TimeUnit.SECONDS)

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.resources.LoopResources;
 
 /** An HTTP node on a real socket, with configurable behavior. */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
 
     /** Handles the node's requests. */
     interface Behavior extends BiFunction<HttpServerRequest, HttpServerResponse, Publisher<Void>> {}
@@ -40,7 +40,7 @@ final class TestNode implements AutoCloseable {
     private volatile Behavior behavior;
     private volatile DisposableServer server;
 
-    TestNode(String name) {
+    public TestNode(String name) {
         this.name = name;
         this.behavior = responding();
         this.server = listen(0);
@@ -70,7 +70,7 @@ final class TestNode implements AutoCloseable {
         return "holdfast-probe".equals(request.requestHeaders().get("User-Agent"));
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -83,11 +83,11 @@ final class TestNode implements AutoCloseable {
     }
 
     /** Returns the total number of requests that the nodes have received. */
-    static int requestCount(List<TestNode> nodes) {
+    public static int requestCount(List<TestNode> nodes) {
         return nodes.stream().mapToInt(TestNode::requestCount).sum();
     }
 
-    void setBehavior(Behavior newBehavior) {
+    public void setBehavior(Behavior newBehavior) {
         behavior = newBehavior;
     }
 
@@ -100,7 +100,7 @@ final class TestNode implements AutoCloseable {
         return (request, response) -> response.status(status).sendString(Mono.just("status " + status));
     }
 
-    static Behavior hanging() {
+    public static Behavior hanging() {
         return (request, response) -> Mono.never();
     }
 

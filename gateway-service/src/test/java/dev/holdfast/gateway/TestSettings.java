@@ -1,21 +1,21 @@
 package dev.holdfast.gateway;
 
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.BalancingPolicy;
-import dev.holdfast.model.topology.CacheSettings;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Ejection;
-import dev.holdfast.model.topology.HashKey;
-import dev.holdfast.model.topology.Limits;
-import dev.holdfast.model.topology.MirrorSettings;
-import dev.holdfast.model.topology.Retries;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.BalancingPolicy;
+import dev.holdfast.model.traffic.CacheSettings;
+import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.model.traffic.HashKey;
+import dev.holdfast.model.traffic.Limits;
+import dev.holdfast.model.traffic.MirrorSettings;
+import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.model.traffic.Route;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Cluster settings for tests. */
-final class TestSettings {
+public final class TestSettings {
 
     private TestSettings() {}
 
@@ -28,7 +28,7 @@ final class TestSettings {
         return with(Duration.ofMinutes(1), Duration.ofSeconds(2));
     }
 
-    static ClusterSettings withRequestTimeout(Duration requestTimeout) {
+    public static ClusterSettings withRequestTimeout(Duration requestTimeout) {
         return with(Duration.ofMinutes(1), requestTimeout);
     }
 
@@ -68,7 +68,7 @@ final class TestSettings {
     }
 
     /** Returns settings with long timeouts, these limits and, if any are given, these routes. */
-    static ClusterSettings withLimits(Limits limits, Route... routes) {
+    public static ClusterSettings withLimits(Limits limits, Route... routes) {
         ClusterSettings plain = withLongTimeouts(false);
         return plain.toBuilder()
                 .routes(routes.length == 0 ? plain.routes() : List.of(routes))

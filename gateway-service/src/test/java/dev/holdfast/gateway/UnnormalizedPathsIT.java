@@ -2,9 +2,9 @@ package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.CacheSettings;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.CacheSettings;
+import dev.holdfast.model.traffic.Route;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -2,9 +2,9 @@ package dev.holdfast.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeProtocol;
-import dev.holdfast.model.topology.NodeTls;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;

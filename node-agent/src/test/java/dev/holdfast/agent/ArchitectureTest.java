@@ -73,4 +73,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule doesNotUseStandardStreams = ArchitectureRules.NO_STANDARD_STREAMS;
+
+    @ArchTest
+    static final ArchRule packagesHaveNoCycles = ArchitectureRules.NO_PACKAGE_CYCLES;
 }

@@ -3,14 +3,14 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.disk.FileTree;
-import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
-import dev.holdfast.model.replication.Drift;
+import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.postgres.PostgresProcessLister;
+import dev.holdfast.agent.postgres.process.PostgresProcessLister;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
-import dev.holdfast.model.replication.NodeConditions;
+import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,10 +3,10 @@ package dev.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.model.postgres.SlotName;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.Promotable;
-import dev.holdfast.model.replication.SlotName;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.disk.StateDirectory;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.json.StoredFormat;
-import dev.holdfast.model.replication.DivergedWal;
+import dev.holdfast.model.postgres.DivergedWal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class StateDirectoryTest {
                         "agent-record.json", AgentRecord.class,
                         "diverged-tail.json", DivergedWal[].class,
                         "parameters.json",
-                                Class.forName("dev.holdfast.agent.postgres.DeclaredParameters$StoredParameters"),
+                                Class.forName("dev.holdfast.agent.postgres.config.DeclaredParameters$StoredParameters"),
                         "spec.json", InstanceSpec.class,
                         "start.json", Class.forName("dev.holdfast.agent.instance.InstanceDirectory$StartRecord")));
     }

@@ -1,7 +1,7 @@
 package dev.holdfast.example;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ResourceType;
 import java.time.Instant;
 import java.util.List;

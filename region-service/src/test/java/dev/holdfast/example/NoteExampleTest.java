@@ -3,7 +3,7 @@ package dev.holdfast.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.StoredFormat;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;

@@ -1,7 +1,7 @@
 package dev.holdfast.example;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.store.ClusterStateStore;

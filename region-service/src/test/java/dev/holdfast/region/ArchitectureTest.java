@@ -2,7 +2,6 @@ package dev.holdfast.region;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -23,7 +22,7 @@ class ArchitectureTest {
         "com.fasterxml.jackson.annotation",
         "dev.holdfast.api..",
         "dev.holdfast.model..",
-        "dev.holdfast.region.model..",
+        "dev.holdfast.region.*.model..",
         "dev.holdfast.region.declaration..",
         "dev.holdfast.region.safety.."
     };
@@ -50,24 +49,23 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule rolloutDecisionsArePure = classes()
             .that()
-            .resideInAPackage("dev.holdfast.region.rollout")
+            .resideInAPackage("dev.holdfast.region.deployment.decision")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
                     "org.jspecify..",
                     "dev.holdfast.model..",
-                    "dev.holdfast.region.model..",
+                    "dev.holdfast.region.*.model..",
                     "dev.holdfast.platform.store",
                     "dev.holdfast.region.store",
-                    "dev.holdfast.region.rollout");
+                    "dev.holdfast.region.deployment.decision");
 
     @ArchTest
     static final ArchRule importsNoOtherService = ArchitectureRules.importsNoOtherServiceThan("region");
 
     @ArchTest
-    static final ArchRule featurePackagesHaveNoCycles =
-            slices().matching("dev.holdfast.region.(*)..").should().beFreeOfCycles();
+    static final ArchRule packagesHaveNoCycles = ArchitectureRules.NO_PACKAGE_CYCLES;
 
     @ArchTest
     static final ArchRule clocksRandomnessAndIdsAreInjected = ArchitectureRules.CLOCKS_RANDOMNESS_AND_IDS_ARE_INJECTED;

@@ -1,7 +1,8 @@
 package dev.holdfast.api;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.api.replication.PrimaryView;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import java.util.List;
 import java.util.Optional;
 

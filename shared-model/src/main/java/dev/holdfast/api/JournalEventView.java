@@ -1,10 +1,10 @@
 package dev.holdfast.api;
 
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.holdfast.api;
 
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;

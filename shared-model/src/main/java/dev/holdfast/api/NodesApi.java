@@ -1,6 +1,6 @@
 package dev.holdfast.api;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;

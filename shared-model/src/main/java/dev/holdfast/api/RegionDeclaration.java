@@ -2,8 +2,8 @@ package dev.holdfast.api;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;

@@ -1,7 +1,8 @@
 package dev.holdfast.api;
 
+import dev.holdfast.api.replication.ReplicationView;
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.holdfast.api;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
 import java.util.List;
 import java.util.Map;
 

@@ -1,11 +1,11 @@
 package dev.holdfast.api;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.api;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.holdfast.api;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import java.util.Set;
 
 /**

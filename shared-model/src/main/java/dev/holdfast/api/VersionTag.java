@@ -1,6 +1,6 @@
 package dev.holdfast.api;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 
 /** Formats a version for the {@code ETag} and {@code If-Match} headers. */
 public final class VersionTag {

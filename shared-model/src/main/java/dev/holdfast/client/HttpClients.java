@@ -1,10 +1,10 @@
 package dev.holdfast.client;
 
-import dev.holdfast.api.GatewayNodesApi;
-import dev.holdfast.api.GatewayTrafficApi;
-import dev.holdfast.api.RegionTrafficApi;
 import dev.holdfast.api.access.Scope;
 import dev.holdfast.api.agent.AgentApi;
+import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.api.host.HostApi;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -72,7 +72,8 @@ public final class HttpClients {
     }
 
     /** Returns a thread-safe supplier of immutable snapshots: one client per current address, keyed by base URL. */
-    public <T> Supplier<Map<String, T>> clientsByAddress(Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
+    public <T> Supplier<Map<String, T>> clientsByAddress(
+            Class<T> api, Supplier<List<URI>> addresses, Duration timeout) {
         return new ClientCache<>(addresses, address -> newClient(api, address, timeout));
     }
 

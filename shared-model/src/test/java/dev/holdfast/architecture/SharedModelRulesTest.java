@@ -3,7 +3,6 @@ package dev.holdfast.architecture;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -39,7 +38,11 @@ class SharedModelRulesTest {
 
     @ArchTest
     static final ArchRule theDomainIsPure = ArchitectureRules.hasNoSideEffects(
+            "dev.holdfast.model.id",
+            "dev.holdfast.model.network",
+            "dev.holdfast.model.check",
             "dev.holdfast.model.topology",
+            "dev.holdfast.model.traffic",
             "dev.holdfast.model.health",
             "dev.holdfast.model.journal",
             "dev.holdfast.model.routing");
@@ -88,6 +91,5 @@ class SharedModelRulesTest {
             .haveNameMatching("(is|get)[A-Z].*");
 
     @ArchTest
-    static final ArchRule noCycles =
-            slices().matching("dev.holdfast.(model|api|client)..").should().beFreeOfCycles();
+    static final ArchRule noCycles = ArchitectureRules.NO_PACKAGE_CYCLES;
 }

@@ -101,7 +101,8 @@ final class GatewayBenchmark extends Benchmark {
                 regional.add(new LoadTarget(
                         region,
                         "",
-                        ProcessHandle.of(quickstart.pid(Layout.gatewayName(region)).orElseThrow())));
+                        ProcessHandle.of(
+                                quickstart.pid(Layout.gatewayName(region)).orElseThrow())));
             }
             System.out.println("warming up, " + measure(global, durations.warmUpSeconds()));
             List<Measurement> measurements = new ArrayList<>();

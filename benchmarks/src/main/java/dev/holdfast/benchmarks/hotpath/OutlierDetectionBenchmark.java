@@ -7,7 +7,7 @@ import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Clock;
 import java.util.Iterator;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,6 +1,5 @@
 package dev.holdfast.benchmarks.probes;
 
-import dev.holdfast.quickstart.region.Layout;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.UnixOperatingSystemMXBean;
@@ -17,7 +16,7 @@ import dev.holdfast.benchmarks.proxy.ProxyProcess;
 import dev.holdfast.benchmarks.routes.SyntheticClusters;
 import dev.holdfast.endtoend.RunningQuickstart;
 import dev.holdfast.quickstart.port.Ports;
-import dev.holdfast.quickstart.service.Services;
+import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,9 +1,9 @@
 package dev.holdfast.benchmarks.routes;
 
 import dev.holdfast.benchmarks.alone.StandaloneGateway;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.quickstart.node.SampleNode;
 import java.io.IOException;
 import java.time.Duration;

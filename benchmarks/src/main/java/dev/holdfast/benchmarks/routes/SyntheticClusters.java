@@ -1,18 +1,18 @@
 package dev.holdfast.benchmarks.routes;
 
 import dev.holdfast.benchmarks.alone.ClusterStateWriter;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.Priority;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Priority;
+import dev.holdfast.model.traffic.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

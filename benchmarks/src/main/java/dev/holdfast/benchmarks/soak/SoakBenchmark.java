@@ -6,7 +6,7 @@ import dev.holdfast.benchmarks.MarkdownTable;
 import dev.holdfast.benchmarks.ResultLine;
 import dev.holdfast.benchmarks.Wrk;
 import dev.holdfast.benchmarks.alone.StandaloneGateway;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.holdfast.benchmarks.soak;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.testing.FreePort;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

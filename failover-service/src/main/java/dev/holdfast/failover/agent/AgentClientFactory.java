@@ -1,7 +1,7 @@
 package dev.holdfast.failover.agent;
 
 import dev.holdfast.api.agent.AgentApi;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 
 /** Creates API clients for agents. */

@@ -3,12 +3,12 @@ package dev.holdfast.failover.agent;
 import dev.holdfast.api.agent.AgentApi;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.client.CallFailures;
-import dev.holdfast.failover.promotion.AgentReport;
-import dev.holdfast.failover.promotion.AgentReport.Freshness;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.Promotable;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -189,7 +189,9 @@ public final class AgentStatusPoller implements AutoCloseable {
         ReceivedReport[] before = new ReceivedReport[1];
         ReceivedReport newest = latestReports.compute(report.node(), (node, known) -> {
             before[0] = known;
-            return known == null ? received : received.isNewerThan(known) ? received.adjustAgainstEarlier(known) : known;
+            return known == null
+                    ? received
+                    : received.isNewerThan(known) ? received.adjustAgainstEarlier(known) : known;
         });
         if (before[0] == null || isSignificantChange(before[0].report(), newest.report())) {
             onChange.run();

@@ -5,10 +5,10 @@ import dev.holdfast.api.agent.AgentReport;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.client.CallFailures;
-import dev.holdfast.failover.promotion.AgentReport.Freshness;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -128,9 +128,9 @@ public final class ClusterAgentClient {
     }
 
     /** Converts the responses to the report type that the decider uses. */
-    public Map<NodeId, dev.holdfast.failover.promotion.AgentReport> toDecisionReports(StatusResponses responses) {
+    public Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> toDecisionReports(StatusResponses responses) {
         Freshness freshness = new Freshness(Duration.ofNanos(nanoClock.getAsLong() - responses.requestedAt()), false);
-        Map<NodeId, dev.holdfast.failover.promotion.AgentReport> reports = new HashMap<>();
+        Map<NodeId, dev.holdfast.failover.promotion.model.AgentReport> reports = new HashMap<>();
         responses.reports().forEach((node, report) -> reports.put(node, AgentApiMapper.toReport(report, freshness)));
         return reports;
     }

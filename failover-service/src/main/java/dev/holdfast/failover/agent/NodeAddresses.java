@@ -1,9 +1,9 @@
 package dev.holdfast.failover.agent;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

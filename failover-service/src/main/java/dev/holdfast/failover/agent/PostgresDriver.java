@@ -1,12 +1,12 @@
 package dev.holdfast.failover.agent;
 
 import dev.holdfast.failover.driver.ClusterDriver;
-import dev.holdfast.failover.promotion.AgentReport;
-import dev.holdfast.failover.promotion.NodeCommand;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -78,7 +78,7 @@ public record HookRequest(String url, Optional<String> authorization, String ide
         }
     }
 
-    static String readBodyPrefix(InputStream body) {
+    public static String readBodyPrefix(InputStream body) {
         try {
             return new String(body.readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {

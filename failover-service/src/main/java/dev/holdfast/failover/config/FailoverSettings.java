@@ -21,7 +21,7 @@ import org.springframework.validation.annotation.Validated;
  */
 @ConfigurationProperties("holdfast.failover")
 @Validated
-record FailoverSettings(
+public record FailoverSettings(
         @DefaultValue("200ms") @NotNull @DurationMin(millis = 10) @DurationMax(seconds = 10)
         Duration tickInterval,
 
@@ -37,7 +37,7 @@ record FailoverSettings(
         @DefaultValue("2s") @NotNull @DurationMin(millis = 50) @DurationMax(seconds = 30)
         Duration responseTimeout) {
 
-    FailoverSettings {
+    public FailoverSettings {
         if (tickInterval.multipliedBy(3).compareTo(leaseTimeToLive) > 0) {
             throw new IllegalArgumentException("holdfast.failover.lease-time-to-live (" + leaseTimeToLive
                     + ") must be at least three times holdfast.failover.tick-interval (" + tickInterval

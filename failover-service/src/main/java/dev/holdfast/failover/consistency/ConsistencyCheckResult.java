@@ -1,6 +1,6 @@
 package dev.holdfast.failover.consistency;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.util.Optional;
 
 /**

@@ -1,11 +1,11 @@
 package dev.holdfast.failover.consistency;
 
-import dev.holdfast.failover.promotion.AgentReport;
-import dev.holdfast.failover.promotion.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.WalPosition;
 import java.util.Optional;
 
 /**

@@ -2,10 +2,10 @@ package dev.holdfast.failover.hook;
 
 import dev.holdfast.failover.client.HookClientFactory;
 import dev.holdfast.failover.client.HookRequest;
-import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.HookRun;
-import dev.holdfast.model.topology.ClusterId;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;

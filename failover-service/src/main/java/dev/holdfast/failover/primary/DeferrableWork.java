@@ -1,6 +1,6 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;

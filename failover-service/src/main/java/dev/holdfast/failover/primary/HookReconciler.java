@@ -4,10 +4,10 @@ import dev.holdfast.failover.hook.HookDispatcher;
 import dev.holdfast.failover.hook.HookResult;
 import dev.holdfast.failover.promotion.HookPlanner;
 import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 

@@ -3,10 +3,10 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
 import dev.holdfast.failover.promotion.HookPlanner;
-import dev.holdfast.failover.promotion.NodeCommand;
-import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param startedSwitchover the scheduled switchover that the decision starts
  * @param scheduleRejection why the scheduled switchover is discarded
  */
-record PrimaryDecision(
+public record PrimaryDecision(
         ClusterPrimary stored,
         FailoverDecision decision,
         Optional<ScheduledSwitchover> startedSwitchover,
@@ -40,7 +40,7 @@ record PrimaryDecision(
      *
      * @param input collected after every agent was polled, so that a missing report is meaningful
      */
-    static PrimaryDecision decide(FailoverDecider decider, ClusterPrimary stored, PrimaryDecisionInput input) {
+    public static PrimaryDecision decide(FailoverDecider decider, ClusterPrimary stored, PrimaryDecisionInput input) {
         if (isRejectedByHook(stored)) {
             OperatorRequest cancel =
                     new OperatorRequest.Cancel(stored.record().fencingToken().epoch(), PrimaryJournal.SERVICE_ACTOR);
@@ -102,7 +102,7 @@ record PrimaryDecision(
     }
 
     /** Returns the commands to send once the decision is stored; none while hooks block them. */
-    List<NodeCommand> commands(FailoverPolicy policy) {
+    public List<NodeCommand> commands(FailoverPolicy policy) {
         HookRuns hooks = HookPlanner.planRunsAfter(stored, policy.hooks(), decision);
         return HookPlanner.shouldDeferCommands(decision.record(), hooks) ? List.of() : decision.commands();
     }

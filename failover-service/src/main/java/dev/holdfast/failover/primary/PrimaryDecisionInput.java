@@ -1,25 +1,25 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.operation.OperationSpec;
-import dev.holdfast.failover.promotion.AgentReport;
+import dev.holdfast.failover.maintenance.decision.OperationSpec;
 import dev.holdfast.failover.promotion.BootstrapDecision;
-import dev.holdfast.failover.promotion.FailoverSnapshot;
-import dev.holdfast.failover.promotion.FailoverSnapshot.WriteVerification;
-import dev.holdfast.failover.promotion.Member;
-import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.GlobalPause;
-import dev.holdfast.model.replication.PostgresSettings;
-import dev.holdfast.model.replication.WebhookSettings;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.operation.OperationState;
 import java.time.Duration;
@@ -38,7 +38,7 @@ import java.util.Optional;
  * @param consistencyChecked whether the consistency check of this epoch is done or not required
  * @param operation the operation running on the cluster; empty if there is none, or if not needed
  */
-record PrimaryDecisionInput(
+public record PrimaryDecisionInput(
         Instant now,
         ClusterState.ClusterSnapshot cluster,
         Map<NodeId, AgentReport> reports,
@@ -50,7 +50,7 @@ record PrimaryDecisionInput(
         Optional<FailoverSnapshot.ActiveOperation> operation) {
 
     /** Builds the input from the store and the given reports. */
-    static PrimaryDecisionInput of(
+    public static PrimaryDecisionInput of(
             StateView view, ClusterState.ClusterSnapshot cluster, Map<NodeId, AgentReport> reports) {
         return new PrimaryDecisionInput(
                 view.now(),
@@ -77,7 +77,7 @@ record PrimaryDecisionInput(
                 now, cluster, reports, newest, globalPause, request, failingSince, checked, operation);
     }
 
-    PrimaryDecisionInput withRequest(OperatorRequest operatorRequest) {
+    public PrimaryDecisionInput withRequest(OperatorRequest operatorRequest) {
         return new PrimaryDecisionInput(
                 now,
                 cluster,
@@ -116,7 +116,7 @@ record PrimaryDecisionInput(
                         .minus(cluster.cluster().settings().check().interval()));
     }
 
-    FailoverPolicy policy() {
+    public FailoverPolicy policy() {
         return cluster.cluster().settings().failoverPolicy().orElseThrow();
     }
 
@@ -132,7 +132,7 @@ record PrimaryDecisionInput(
         return node.failover().nofailover() || node.adminState() != AdminState.ENABLED;
     }
 
-    HealthStatus healthVerdict(NodeId node) {
+    public HealthStatus healthVerdict(NodeId node) {
         return cluster.healthOf(node).map(NodeHealth::status).orElse(HealthStatus.UNKNOWN);
     }
 
@@ -143,7 +143,7 @@ record PrimaryDecisionInput(
     }
 
     /** Decides which node becomes the first primary. */
-    BootstrapDecision decideBootstrap() {
+    public BootstrapDecision decideBootstrap() {
         Optional<WebhookSettings> service = cluster.cluster().settings().webhook();
         return service.isPresent()
                 ? BootstrapDecision.decideForWebhookCluster(
@@ -152,7 +152,7 @@ record PrimaryDecisionInput(
     }
 
     /** Decides which node to adopt as the primary when the stored record is stale. */
-    BootstrapDecision decideAdoption() {
+    public BootstrapDecision decideAdoption() {
         return BootstrapDecision.decideAdoption(now, policy(), members(), reports, healthVerdicts());
     }
 
@@ -161,7 +161,7 @@ record PrimaryDecisionInput(
         return requirePrimary.paused().or(() -> globalPause);
     }
 
-    FailoverSnapshot toSnapshot(ClusterPrimary requirePrimary) {
+    public FailoverSnapshot toSnapshot(ClusterPrimary requirePrimary) {
         return new FailoverSnapshot(
                 now,
                 policy(),

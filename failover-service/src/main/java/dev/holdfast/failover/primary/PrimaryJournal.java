@@ -3,18 +3,18 @@ package dev.holdfast.failover.primary;
 import dev.holdfast.failover.consistency.ConsistencyFindings;
 import dev.holdfast.failover.hook.HookResult;
 import dev.holdfast.failover.promotion.FailoverDecision;
-import dev.holdfast.failover.promotion.FailoverEvent;
 import dev.holdfast.failover.promotion.HookPlanner;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.ScheduledSwitchover;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.store.StateChange;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Stores decisions about primaries together with the events that explain them. */
-final class PrimaryJournal {
+public final class PrimaryJournal {
 
     static final String SERVICE_ACTOR = "failover-service";
 
@@ -33,7 +33,8 @@ final class PrimaryJournal {
     private PrimaryJournal() {}
 
     /** Stores the decision's changes. The decision must have been made on {@code stored}. */
-    static ClusterPrimary store(StateChange change, ClusterPrimary stored, FailoverDecision decision, String actor) {
+    public static ClusterPrimary store(
+            StateChange change, ClusterPrimary stored, FailoverDecision decision, String actor) {
         for (FailoverEvent event : decision.events()) {
             record(change, stored.cluster(), decision.record(), event.type(), actor, event.message(), event.evidence());
         }
@@ -115,7 +116,8 @@ final class PrimaryJournal {
     }
 
     /** Journals that the request of {@code operator} was rejected, and why. */
-    static void recordRejection(StateChange change, ClusterPrimary stored, FailoverDecision decision, String operator) {
+    public static void recordRejection(
+            StateChange change, ClusterPrimary stored, FailoverDecision decision, String operator) {
         decision.events().stream()
                 .filter(event -> event.type() == EventType.FAILOVER_REJECTED)
                 .forEach(event -> record(
@@ -129,11 +131,12 @@ final class PrimaryJournal {
     }
 
     /** Journals an event on behalf of {@code operator}. */
-    static void recordEvent(StateChange change, ClusterPrimary stored, EventType type, String operator, String text) {
+    public static void recordEvent(
+            StateChange change, ClusterPrimary stored, EventType type, String operator, String text) {
         record(change, stored.cluster(), stored.record(), type, operator, text, Map.of());
     }
 
-    static ClusterPrimary recordBootstrap(StateChange change, ClusterPrimary requirePrimary, String actor) {
+    public static ClusterPrimary recordBootstrap(StateChange change, ClusterPrimary requirePrimary, String actor) {
         PrimaryRecord record = requirePrimary.record();
         record(
                 change,

@@ -1,10 +1,10 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.failover.promotion.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;

@@ -1,12 +1,12 @@
 package dev.holdfast.failover.primary;
 
-import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Lsn;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Computes the replication lag of standbys. */
-final class ReplicationLag {
+public final class ReplicationLag {
 
     private ReplicationLag() {}
 
@@ -15,7 +15,7 @@ final class ReplicationLag {
      *
      * @param flushed the flush LSN of each node that has reported one
      */
-    static Map<NodeId, Long> bytesByStandby(Map<NodeId, Lsn> flushed, NodeId primary) {
+    public static Map<NodeId, Long> bytesByStandby(Map<NodeId, Lsn> flushed, NodeId primary) {
         Map<NodeId, Long> lags = new HashMap<>();
         Lsn primaryLsn = flushed.get(primary);
         if (primaryLsn != null) {

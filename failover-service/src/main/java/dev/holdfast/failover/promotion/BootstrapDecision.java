@@ -1,16 +1,19 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.policy.FailoverPolicy;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

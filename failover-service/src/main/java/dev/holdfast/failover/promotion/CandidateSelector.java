@@ -1,13 +1,15 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ActiveFailover;
-import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

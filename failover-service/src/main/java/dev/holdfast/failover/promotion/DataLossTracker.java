@@ -1,11 +1,13 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.DivergedWal;
-import dev.holdfast.model.replication.DivergedWal.Extent;
+import dev.holdfast.model.postgres.DivergedWal;
+import dev.holdfast.model.postgres.DivergedWal.Extent;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +71,8 @@ final class DataLossTracker {
         return Optional.of(dataLossEvent(check, replaced, wal));
     }
 
-    private static FailoverEvent dataLossEvent(PendingDataLossCheck check, boolean replaced, Optional<DivergedWal> wal) {
+    private static FailoverEvent dataLossEvent(
+            PendingDataLossCheck check, boolean replaced, Optional<DivergedWal> wal) {
         String rejoinMethod = wal.flatMap(DivergedWal::rejoinMethod).orElse(replaced ? "cloned" : "resumed streaming");
         Optional<Extent> diverged = wal.flatMap(DivergedWal::extent);
         Map<String, String> evidence = new TreeMap<>();

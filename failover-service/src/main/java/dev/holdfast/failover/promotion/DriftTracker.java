@@ -1,11 +1,14 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.Drift;
+import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.DriftStatus;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

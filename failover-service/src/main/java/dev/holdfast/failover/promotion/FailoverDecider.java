@@ -1,6 +1,11 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
@@ -8,7 +13,6 @@ import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,7 +72,9 @@ public final class FailoverDecider {
                 && new SyncQuorumPlanner(failoverConditions).lacksStandbys()) {
             events.add(degradedEvent(failoverConditions, degrade.operator() + " requested it: " + degrade.reason()));
             failoverConditions = failoverConditions
-                    .with(failoverConditions.record().with(new SyncQuorumPlanner(failoverConditions).degradedPrimaryState()))
+                    .with(failoverConditions
+                            .record()
+                            .with(new SyncQuorumPlanner(failoverConditions).degradedPrimaryState()))
                     .withoutRequest();
         }
         failoverConditions = NodeMaintenancePlanner.applyRequest(failoverConditions, events);

@@ -1,5 +1,7 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import java.util.List;

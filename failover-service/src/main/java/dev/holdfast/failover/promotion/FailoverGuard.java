@@ -1,5 +1,6 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import java.util.Optional;
 import java.util.function.Predicate;
 

@@ -1,16 +1,17 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.hook.FailoverHook.When;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverHook.When;
 import dev.holdfast.model.replication.FailoverIds;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.replication.HookRun.Outcome;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +24,8 @@ public final class HookPlanner {
     private HookPlanner() {}
 
     /** Returns the hooks that are due once {@code decision}, which was made on {@code stored}, is stored. */
-    public static HookRuns planRunsAfter(ClusterPrimary stored, List<FailoverHook> declared, FailoverDecision decision) {
+    public static HookRuns planRunsAfter(
+            ClusterPrimary stored, List<FailoverHook> declared, FailoverDecision decision) {
         HookRuns runs = stored.hooks();
         Optional<ActiveFailover> activeFailover =
                 decision.record().activeFailover().or(() -> decision.before().activeFailover());

@@ -1,11 +1,14 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryState;
-import dev.holdfast.model.replication.SlotName;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,10 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.OperatorRequest.Reinitialize;
-import dev.holdfast.failover.promotion.OperatorRequest.Restart;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.model.OperatorRequest.Reinitialize;
+import dev.holdfast.failover.promotion.model.OperatorRequest.Restart;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
@@ -9,7 +12,6 @@ import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -195,7 +197,8 @@ final class NodeMaintenancePlanner {
                 String reason = "a failover or switchover started in epoch "
                         + record.fencingToken().epoch();
                 tasks = tasks.withRestart(
-                        entry.getKey(), entry.getValue().withFinalState(MaintenanceTasks.Restart.State.ABORTED, reason));
+                        entry.getKey(),
+                        entry.getValue().withFinalState(MaintenanceTasks.Restart.State.ABORTED, reason));
                 events.add(restartAbortedEvent(failoverConditions, entry.getKey(), reason));
             }
         }

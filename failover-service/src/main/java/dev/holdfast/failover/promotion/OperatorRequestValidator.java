@@ -1,12 +1,14 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.OperatorRequest.AcknowledgeFlapping;
-import dev.holdfast.failover.promotion.OperatorRequest.Cancel;
-import dev.holdfast.failover.promotion.OperatorRequest.Failover;
-import dev.holdfast.failover.promotion.OperatorRequest.Switchover;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.model.OperatorRequest.AcknowledgeFlapping;
+import dev.holdfast.failover.promotion.model.OperatorRequest.Cancel;
+import dev.holdfast.failover.promotion.model.OperatorRequest.Failover;
+import dev.holdfast.failover.promotion.model.OperatorRequest.Switchover;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.Rejection;
-import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

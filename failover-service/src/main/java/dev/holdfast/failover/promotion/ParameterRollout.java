@@ -1,14 +1,17 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.postgres.NodeParameters;
+import dev.holdfast.model.postgres.ServerParameters;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.MaintenanceTasks;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout;
 import dev.holdfast.model.replication.MaintenanceTasks.Rollout.Stage;
-import dev.holdfast.model.replication.NodeParameters;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.ServerParameters;
-import dev.holdfast.model.topology.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -142,7 +145,8 @@ record ParameterRollout(FailoverConditions failoverConditions) {
         return failoverConditions.snapshot().members().stream()
                 .map(Member::id)
                 .allMatch(node -> reportedParameters(node)
-                                .filter(reported -> reported.digest().equals(ServerParameters.digest(declaredParameters())))
+                                .filter(reported ->
+                                        reported.digest().equals(ServerParameters.digest(declaredParameters())))
                                 .isPresent()
                         && !isRestartPending(node));
     }
@@ -230,7 +234,8 @@ record ParameterRollout(FailoverConditions failoverConditions) {
             if (effective == null) {
                 continue;
             }
-            Optional<Long> desired = Optional.ofNullable(declaredParameters().get(name)).map(Long::valueOf);
+            Optional<Long> desired =
+                    Optional.ofNullable(declaredParameters().get(name)).map(Long::valueOf);
             boolean deferred = node.equals(failoverConditions.primary())
                     ? desired.filter(value -> value > effective && !allStandbysHaveAtLeast(name, value))
                             .isPresent()

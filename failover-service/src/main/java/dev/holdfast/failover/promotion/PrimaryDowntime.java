@@ -1,6 +1,7 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
 import dev.holdfast.model.health.HealthStatus;
 import java.time.Duration;
 import java.time.Instant;

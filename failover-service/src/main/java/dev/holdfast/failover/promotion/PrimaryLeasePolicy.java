@@ -1,5 +1,6 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;

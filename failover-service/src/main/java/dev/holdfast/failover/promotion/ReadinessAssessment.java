@@ -1,14 +1,16 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.FailoverReadiness.Condition;
-import dev.holdfast.failover.promotion.FailoverReadiness.ConditionType;
-import dev.holdfast.failover.promotion.FailoverReadiness.DataLoss;
-import dev.holdfast.failover.promotion.FailoverReadiness.Status;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.Condition;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.ConditionType;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.Status;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.FailoverPolicy.OnStandbyLoss;
 import dev.holdfast.model.replication.Rejection;
-import dev.holdfast.model.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,9 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.NodeId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,13 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ActiveFailover.CatchingUp;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -102,15 +105,17 @@ record StandbyCatchUp(FailoverConditions failoverConditions) {
             return Optional.empty();
         }
         CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
-        return candidateSelector.bestCandidate(candidateSelector.upToDateStandbys()).flatMap(source -> {
-            WalPosition end = candidateSelector.walPosition(source);
-            return candidateSelector
-                    .bestCandidate(detached.stream()
-                            .filter(failoverConditions::isEligible)
-                            .filter(node -> canCatchUpTo(end, candidateSelector.walPosition(node)))
-                            .toList())
-                    .map(node -> new CatchingUp(node, Optional.of(source), end.flushed()));
-        });
+        return candidateSelector
+                .bestCandidate(candidateSelector.upToDateStandbys())
+                .flatMap(source -> {
+                    WalPosition end = candidateSelector.walPosition(source);
+                    return candidateSelector
+                            .bestCandidate(detached.stream()
+                                    .filter(failoverConditions::isEligible)
+                                    .filter(node -> canCatchUpTo(end, candidateSelector.walPosition(node)))
+                                    .toList())
+                            .map(node -> new CatchingUp(node, Optional.of(source), end.flushed()));
+                });
     }
 
     private boolean hasDetached(NodeId node) {

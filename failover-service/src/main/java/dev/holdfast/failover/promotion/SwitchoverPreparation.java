@@ -1,8 +1,10 @@
 package dev.holdfast.failover.promotion;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryState;
-import dev.holdfast.model.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,15 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.AgentReport.Sender;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.AgentReport.Sender;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy.OnStandbyLoss;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.FailoverPolicy.OnStandbyLoss;
-import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -79,7 +80,8 @@ record SyncQuorumPlanner(FailoverConditions failoverConditions) {
     /** Returns whether commits wait because too few synchronous standbys are connected to the primary. */
     boolean lacksStandbys() {
         SyncQuorum desired = failoverConditions.primaryState().desired();
-        return senderReport().filter(sender -> desired.standbys().stream()
+        return senderReport()
+                .filter(sender -> desired.standbys().stream()
                                 .filter(sender.flushed()::containsKey)
                                 .count()
                         < desired.required())

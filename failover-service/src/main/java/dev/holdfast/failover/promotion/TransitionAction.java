@@ -1,15 +1,17 @@
 package dev.holdfast.failover.promotion;
 
-import dev.holdfast.failover.promotion.OperatorRequest.Failover;
-import dev.holdfast.failover.promotion.OperatorRequest.Switchover;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.promotion.model.OperatorRequest.Failover;
+import dev.holdfast.failover.promotion.model.OperatorRequest.Switchover;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ActiveFailover;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -136,7 +138,8 @@ enum TransitionAction {
         CandidateSelector candidateSelector = new CandidateSelector(failoverConditions);
         Optional<NodeId> proven = candidateSelector.provenCandidate();
         NodeId candidate = proven.or(candidateSelector::forcedCandidate).orElseThrow();
-        PrimaryRecord record = failoverConditions.record().with(new DriftTracker(failoverConditions).statusAtPromotion());
+        PrimaryRecord record =
+                failoverConditions.record().with(new DriftTracker(failoverConditions).statusAtPromotion());
         PrimaryState primaryState = candidateSelector.primaryStateFor(candidate);
         SyncQuorum settings;
         SyncQuorum guaranteed;

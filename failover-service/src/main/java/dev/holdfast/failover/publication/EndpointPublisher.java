@@ -1,11 +1,11 @@
 package dev.holdfast.failover.publication;
 
 import dev.holdfast.failover.publication.PublicationMetrics.Outcome;
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublicationDecision;
-import dev.holdfast.failover.publication.plan.PublishedState;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublicationDecision;
+import dev.holdfast.failover.publication.decision.PublishedState;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.http.MediaType;

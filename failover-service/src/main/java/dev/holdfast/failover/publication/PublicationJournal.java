@@ -1,13 +1,13 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublishedState;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublishedState;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -3,13 +3,13 @@ package dev.holdfast.failover.publication;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.failover.publication.PublicationView.State;
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublicationDecision;
-import dev.holdfast.failover.publication.plan.PublishedState;
-import dev.holdfast.failover.publication.plan.PublishedVersion;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublicationDecision;
+import dev.holdfast.failover.publication.decision.PublishedState;
+import dev.holdfast.failover.publication.decision.PublishedVersion;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.store.ClusterStateStore;
 import java.util.List;
@@ -65,8 +65,8 @@ public final class PublicationQueries {
         Optional<SortedMap<String, SortedSet<String>>> desired = endpoints.map(provider::toContent);
         try {
             PublishedState published = provider.read();
-            State state =
-                    toViewState(PublicationDecision.forDesired(endpoints, desired.orElseGet(published::content), published));
+            State state = toViewState(
+                    PublicationDecision.forDesired(endpoints, desired.orElseGet(published::content), published));
             return new PublicationView.Provider(
                     provider.name(),
                     state,

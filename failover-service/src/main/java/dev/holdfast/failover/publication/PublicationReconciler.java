@@ -1,8 +1,8 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
@@ -136,7 +136,8 @@ public final class PublicationReconciler implements Reconciler<PublicationReconc
         Optional.ofNullable(publishers.remove(key)).ifPresent(EndpointPublisher::close);
     }
 
-    private Optional<DesiredEndpoints> desiredEndpoints(ClusterState state, ClusterState.ClusterSnapshot clusterSnapshot) {
+    private Optional<DesiredEndpoints> desiredEndpoints(
+            ClusterState state, ClusterState.ClusterSnapshot clusterSnapshot) {
         return clusterSnapshot.cluster().settings().redundancy() == Redundancy.ACTIVE_PASSIVE
                 ? DesiredEndpoints.of(clusterSnapshot, state.revision())
                 : DesiredEndpoints.ofNodes(

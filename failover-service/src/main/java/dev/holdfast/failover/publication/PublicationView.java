@@ -1,6 +1,6 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

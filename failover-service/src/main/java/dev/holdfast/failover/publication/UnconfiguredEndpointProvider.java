@@ -1,7 +1,7 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublishedState;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublishedState;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;

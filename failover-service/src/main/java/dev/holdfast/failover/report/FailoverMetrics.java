@@ -1,13 +1,13 @@
 package dev.holdfast.failover.report;
 
 import dev.holdfast.failover.consistency.ConsistencyCheckResult;
-import dev.holdfast.failover.promotion.FailoverReadiness;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.HookRun;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

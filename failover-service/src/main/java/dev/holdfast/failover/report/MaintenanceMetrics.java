@@ -1,8 +1,8 @@
 package dev.holdfast.failover.report;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.MaintenanceTasks;
-import dev.holdfast.model.topology.ClusterId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

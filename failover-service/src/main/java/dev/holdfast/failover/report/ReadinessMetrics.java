@@ -1,7 +1,7 @@
 package dev.holdfast.failover.report;
 
-import dev.holdfast.failover.promotion.FailoverReadiness;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.model.id.ClusterId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

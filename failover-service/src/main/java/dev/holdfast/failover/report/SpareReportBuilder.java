@@ -2,11 +2,11 @@ package dev.holdfast.failover.report;
 
 import dev.holdfast.failover.report.FailoverReport.RejoinedNode;
 import dev.holdfast.failover.report.FailoverReport.State;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.replication.ActiveFailover;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

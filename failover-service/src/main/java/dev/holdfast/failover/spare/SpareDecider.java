@@ -2,11 +2,11 @@ package dev.holdfast.failover.spare;
 
 import dev.holdfast.failover.spare.SpareSnapshot.Member;
 import dev.holdfast.failover.spare.SpareSnapshot.State;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterSpares.Activation;
 import dev.holdfast.model.replication.PendingSpareWork.Step;
 import dev.holdfast.model.replication.PendingSpareWork.Takeover;
-import dev.holdfast.model.topology.NodeId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.spare;
 
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.holdfast.failover.spare;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.topology.ClusterId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -3,15 +3,15 @@ package dev.holdfast.failover.spare;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.failover.primary.PauseRequest;
+import dev.holdfast.failover.primary.api.PauseRequest;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -91,7 +91,8 @@ class SparesController {
         });
     }
 
-    private ResponseEntity<?> executeWrite(ClusterId id, WriteRequest write, Optional<?> body, Consumer<StateChange> work) {
+    private ResponseEntity<?> executeWrite(
+            ClusterId id, WriteRequest write, Optional<?> body, Consumer<StateChange> work) {
         return writes.execute(write, body, change -> {
             requireSpareSnapshot(change, id);
             write.preconditions().require("spare state of cluster " + id, sparesVersion(change, id));

@@ -1,20 +1,20 @@
 package dev.holdfast.failover.webhook;
 
-import dev.holdfast.failover.promotion.AgentReport;
-import dev.holdfast.failover.promotion.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.AgentReport.Role;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.DataLossExposure;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
-import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -142,7 +142,8 @@ public final class SyntheticAgentReports {
                 || call.filter(LastWebhookCall::isBackingOff).isPresent();
         return isUnreachable
                 ? Optional.empty()
-                : Optional.of(buildReport(node, Postgres.STOPPED, Role.STANDBY, record.fencingToken(), Optional.empty()));
+                : Optional.of(
+                        buildReport(node, Postgres.STOPPED, Role.STANDBY, record.fencingToken(), Optional.empty()));
     }
 
     private boolean isHealthy(NodeId node) {

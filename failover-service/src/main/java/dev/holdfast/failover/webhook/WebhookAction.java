@@ -1,7 +1,7 @@
 package dev.holdfast.failover.webhook;
 
-import dev.holdfast.failover.promotion.NodeCommand;
-import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.policy.WebhookSettings;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -11,14 +11,14 @@ import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresState;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
-import dev.holdfast.failover.promotion.AgentReport.Freshness;
-import dev.holdfast.failover.promotion.AgentReport.Postgres;
-import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.failover.promotion.model.AgentReport.Freshness;
+import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.DataLossExposure;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.Promotable;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -244,7 +244,7 @@ class AgentStatusPollerTest {
         return clock.get();
     }
 
-    private dev.holdfast.failover.promotion.AgentReport latestReport() {
+    private dev.holdfast.failover.promotion.model.AgentReport latestReport() {
         return Objects.requireNonNull(poller.reports().get(NODE));
     }
 

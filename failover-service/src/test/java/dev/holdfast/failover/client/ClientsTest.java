@@ -6,22 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.api.GatewayNodeView;
-import dev.holdfast.api.GatewayNodesApi;
 import dev.holdfast.api.NodeProbeApi;
 import dev.holdfast.api.NodesApi;
+import dev.holdfast.api.gateway.GatewayNodeView;
+import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.client.HttpClients;
-import dev.holdfast.failover.operation.Action;
-import dev.holdfast.failover.operation.OperationObservations.RestartResult;
+import dev.holdfast.failover.maintenance.AdminStateClient;
+import dev.holdfast.failover.maintenance.NodeProbeClient;
+import dev.holdfast.failover.maintenance.RestartHookClient;
+import dev.holdfast.failover.maintenance.decision.Action;
+import dev.holdfast.failover.maintenance.decision.OperationObservations.RestartResult;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RestartHook;
 import dev.holdfast.platform.store.operation.OperationId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -80,7 +83,8 @@ class ClientsTest {
     @Test
     void adminStateRequestCarriesVersionUserAndServiceToken() throws IOException {
         List<URI> addresses = List.of(server("region", 200, NODE_VIEW));
-        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client =
+                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         assertThat(client.setAdminState(setAdminStateAction(), "alice").version())
                 .isEqualTo(new Revision(8));
         RecordedRequest request = requests.getFirst();
@@ -95,7 +99,8 @@ class ClientsTest {
     void triesNextReplicaWhenOneIsDownUnresponsiveOrFailing() throws IOException {
         List<URI> addresses =
                 List.of(closedPort(), unresponsiveServer(), server("broken", 503, ""), server("alive", 200, NODE_VIEW));
-        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client =
+                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         client.setAdminState(setAdminStateAction(), "alice");
         client.setAdminState(setAdminStateAction(), "alice");
         assertThat(requests.stream().map(RecordedRequest::server))
@@ -109,7 +114,8 @@ class ClientsTest {
                 {"type":"urn:holdfast:problem:stale-version","title":"t","status":412,"detail":"It is at 9 now.",
                  "code":"stale-version","errors":[]}""";
         List<URI> addresses = List.of(server("first", 412, problem), server("second", 200, NODE_VIEW));
-        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client =
+                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         HttpClientErrorException.class,
@@ -120,7 +126,8 @@ class ClientsTest {
     @Test
     void failsWhenNoReplicaResponds() throws IOException {
         List<URI> addresses = List.of(unresponsiveServer(), closedPort());
-        AdminStateClient client = new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
+        AdminStateClient client =
+                new AdminStateClient(clients.replicatedClient(NodesApi.class, () -> addresses, TIMEOUT));
         assertThatThrownBy(() -> client.setAdminState(setAdminStateAction(), "alice"))
                 .isInstanceOfSatisfying(
                         ResourceAccessException.class,
@@ -130,8 +137,8 @@ class ClientsTest {
     @Test
     void probesNodeAndQueriesGateway() throws IOException {
         URI health = server("health", 200, PROBE);
-        NodeProbeClient probes =
-                new NodeProbeClient(timeout -> clients.replicatedClient(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
+        NodeProbeClient probes = new NodeProbeClient(
+                timeout -> clients.replicatedClient(NodeProbeApi.class, () -> List.of(health), TIMEOUT));
         assertThat(probes.check(new Action.CheckNode(NODE, Duration.ofSeconds(1), TIMEOUT))
                         .outcome())
                 .isEqualTo(ProbeOutcome.SUCCESS);

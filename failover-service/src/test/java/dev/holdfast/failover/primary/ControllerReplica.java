@@ -2,8 +2,8 @@ package dev.holdfast.failover.primary;
 
 import dev.holdfast.failover.agent.AgentClientFactory;
 import dev.holdfast.failover.report.FailoverMetrics;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;

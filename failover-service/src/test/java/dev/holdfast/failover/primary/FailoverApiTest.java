@@ -14,9 +14,9 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import com.jayway.jsonpath.JsonPath;
 import dev.holdfast.api.agent.PostgresState;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

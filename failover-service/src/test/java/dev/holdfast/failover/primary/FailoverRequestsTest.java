@@ -9,8 +9,8 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.FailoverPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,9 +8,9 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 
 /** Tests the reinitialization of a standby on operator request. */

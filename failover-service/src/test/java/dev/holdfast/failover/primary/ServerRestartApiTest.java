@@ -9,8 +9,8 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import com.jayway.jsonpath.JsonPath;
 import dev.holdfast.api.agent.CommandAction;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;
 import dev.holdfast.platform.store.operation.OperationState;

@@ -8,8 +8,8 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.topology.ClusterId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,12 @@ package dev.holdfast.failover.primary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.primary.FaultInjectingReplica.Fault;
-import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,8 +5,9 @@ import static dev.holdfast.failover.promotion.FailoverScenario.ANY_1;
 import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.NodeCommand;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.replication.PrimaryRecord;
@@ -16,8 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the bootstrap of clusters whose agents have accepted commands before: redeclared, or in a restored store. */
 class BootstrapDecisionTest {
 
-    private static final Map<dev.holdfast.model.topology.NodeId, HealthStatus> HEALTHY =
-            Map.of(A, HealthStatus.HEALTHY);
+    private static final Map<dev.holdfast.model.id.NodeId, HealthStatus> HEALTHY = Map.of(A, HealthStatus.HEALTHY);
 
     private final FailoverScenario failoverScenario = new FailoverScenario();
 

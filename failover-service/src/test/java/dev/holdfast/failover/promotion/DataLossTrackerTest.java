@@ -4,10 +4,11 @@ import static dev.holdfast.failover.promotion.FailoverScenario.A;
 import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.promotion.model.FailoverEvent;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.DataLossExposure;
-import dev.holdfast.model.replication.DivergedWal;
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.postgres.DataLossExposure;
+import dev.holdfast.model.postgres.DivergedWal;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import dev.holdfast.model.replication.PrimaryRecord;
 import java.util.List;

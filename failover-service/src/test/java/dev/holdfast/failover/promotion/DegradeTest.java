@@ -5,10 +5,14 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.FailoverReadiness.DataLoss;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.FailoverReadiness.DataLoss;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.util.List;

@@ -6,10 +6,13 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.DataLossExposure;
-import dev.holdfast.model.replication.Drift;
-import dev.holdfast.model.replication.NodeConditions;
+import dev.holdfast.model.postgres.DataLossExposure;
+import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.replication.PendingDataLossCheck;
 import java.time.Instant;
 import java.util.List;

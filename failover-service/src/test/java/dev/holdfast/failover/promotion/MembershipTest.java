@@ -5,12 +5,14 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.AgentReport.Sender;
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.AgentReport.Sender;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.SlotName;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.replication.SlotName;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -5,10 +5,11 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.promotion.AgentReport.Postgres;
-import dev.holdfast.failover.promotion.AgentReport.Role;
-import dev.holdfast.model.replication.FailoverPolicy.Durability;
-import dev.holdfast.model.replication.FailoverPolicy.OnCrash;
+import dev.holdfast.failover.promotion.model.AgentReport.Postgres;
+import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.policy.FailoverPolicy.Durability;
+import dev.holdfast.model.policy.FailoverPolicy.OnCrash;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,9 @@ import static dev.holdfast.failover.promotion.FailoverScenario.B;
 import static dev.holdfast.failover.promotion.FailoverScenario.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.failover.promotion.model.FailoverEvent;
+import dev.holdfast.model.postgres.NodeConditions;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.NodeConditions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package dev.holdfast.failover.publication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublishedVersion;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublishedVersion;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.publication;
 
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublishedState;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublishedState;
+import dev.holdfast.model.network.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

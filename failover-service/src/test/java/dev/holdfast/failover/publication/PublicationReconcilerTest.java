@@ -2,9 +2,9 @@ package dev.holdfast.failover.publication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.replication.FailoverPhase;

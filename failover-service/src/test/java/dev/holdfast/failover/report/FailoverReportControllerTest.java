@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import java.time.Instant;
 import java.util.Map;

@@ -5,20 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.model.StoreFixtures;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.hook.SynchronizationHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodeRole;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.SynchronizationHook;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -305,8 +305,8 @@ class SpareReconcilerTest {
                         .gauge()
                         .value())
                 .isOne();
-        SparesView view =
-                SparesView.of(SpareReconciler.toSpareSnapshot(members(), now, false).orElseThrow(), Optional.empty());
+        SparesView view = SparesView.of(
+                SpareReconciler.toSpareSnapshot(members(), now, false).orElseThrow(), Optional.empty());
         assertThat(view.serving()).isOne();
         assertThat(view.required()).isEqualTo(2);
         assertThat(view.shortfall()).isOne();

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.activity;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

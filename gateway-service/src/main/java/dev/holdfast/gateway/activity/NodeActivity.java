@@ -1,11 +1,11 @@
 package dev.holdfast.gateway.activity;
 
-import dev.holdfast.api.GatewayNodeView;
-import dev.holdfast.api.GatewayTrafficView;
-import dev.holdfast.api.NodeTrafficView;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.api.gateway.GatewayNodeView;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

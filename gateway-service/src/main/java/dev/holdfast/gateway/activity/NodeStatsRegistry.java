@@ -1,18 +1,18 @@
 package dev.holdfast.gateway.activity;
 
-import dev.holdfast.api.GatewayNodeView;
-import dev.holdfast.api.GatewayTrafficView;
-import dev.holdfast.api.NodeTrafficView;
+import dev.holdfast.api.gateway.GatewayNodeView;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

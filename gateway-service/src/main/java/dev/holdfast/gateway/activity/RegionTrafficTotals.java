@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.activity;
 
-import dev.holdfast.api.GatewayTrafficView;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.Subnet;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.network.Subnet;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Comparator;

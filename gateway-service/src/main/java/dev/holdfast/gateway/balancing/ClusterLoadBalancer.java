@@ -8,13 +8,13 @@ import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.BalancingPolicy;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.RegionPolicy;
-import dev.holdfast.model.topology.RegionPreference;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.traffic.BalancingPolicy;
+import dev.holdfast.model.traffic.RegionPolicy;
+import dev.holdfast.model.traffic.RegionPreference;
+import dev.holdfast.model.traffic.Route;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +141,8 @@ public final class ClusterLoadBalancer implements ReactorServiceInstanceLoadBala
     private SubsetBalancer subsetBalancerFor(NodeRequest nodeRequest) {
         RoutingTable table = balancerContext.table().get();
         RoutedCluster routed = table.cluster(cluster);
-        RegionPriorities regions = routed == null ? RegionPriorities.NONE : regionPriorities(table, routed, nodeRequest);
+        RegionPriorities regions =
+                routed == null ? RegionPriorities.NONE : regionPriorities(table, routed, nodeRequest);
         if (nodeRequest.labels().isEmpty() && regions.isEmpty()) {
             return defaultSubset;
         }

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;

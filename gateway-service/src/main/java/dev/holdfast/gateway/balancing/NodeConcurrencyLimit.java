@@ -2,8 +2,8 @@ package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.ejection.EjectedNodes;
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.Limits;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.traffic.Limits;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.net.InetAddress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.balancing;
 
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.RegionPolicy;
-import dev.holdfast.model.topology.RegionPreference;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.traffic.RegionPolicy;
+import dev.holdfast.model.traffic.RegionPreference;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

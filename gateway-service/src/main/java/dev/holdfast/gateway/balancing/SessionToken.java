@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.replication.Digest;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.StickyCookie;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Digest;
+import dev.holdfast.model.traffic.StickyCookie;
 
 /**
  * Identifies a node or region in a sticky cookie. The token is the same on every gateway and reveals neither the ID nor

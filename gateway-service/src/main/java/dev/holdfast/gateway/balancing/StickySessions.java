@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.balancing;
 
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.StickyCookie;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.StickyCookie;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,10 +6,10 @@ import dev.holdfast.gateway.routing.Locality;
 import dev.holdfast.gateway.routing.RegionPriorities;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.BalancingPolicy;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.BalancingPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,7 +192,8 @@ final class SubsetBalancer {
         }
     }
 
-    private TierSelector buildTierSelector(Candidates candidates, Balancing balancing, @Nullable TierSelector previous) {
+    private TierSelector buildTierSelector(
+            Candidates candidates, Balancing balancing, @Nullable TierSelector previous) {
         ZoneAwareRouting.PolicyFactory factory =
                 (targets, before) -> createSelector(balancing.policy(), targets, before);
         // In panic mode the capacity of each zone is unknown.

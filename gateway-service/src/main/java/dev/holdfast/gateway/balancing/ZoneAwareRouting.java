@@ -75,7 +75,8 @@ final class ZoneAwareRouting implements TargetSelector {
         });
         return new ZoneAwareRouting(
                 zones,
-                new WeightedChoice(new ArrayList<>(trafficShares(capacity, local).values())),
+                new WeightedChoice(
+                        new ArrayList<>(trafficShares(capacity, local).values())),
                 fallback,
                 random);
     }

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.cache;
 
-import dev.holdfast.gateway.forwarding.RequestTarget;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.gateway.http.RequestTarget;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import java.util.List;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;

@@ -100,7 +100,8 @@ final class CachePolicy {
 
     /** Returns the directives for this cache: a valid {@code CDN-Cache-Control} replaces {@code Cache-Control} (RFC 9213). */
     static CacheControl effectiveCacheControl(HttpHeaders response) {
-        return cdnCacheControl(response).orElseGet(() -> CacheControl.of(response.getOrEmpty(HttpHeaders.CACHE_CONTROL)));
+        return cdnCacheControl(response)
+                .orElseGet(() -> CacheControl.of(response.getOrEmpty(HttpHeaders.CACHE_CONTROL)));
     }
 
     private static Optional<CacheControl> cdnCacheControl(HttpHeaders response) {
@@ -120,7 +121,8 @@ final class CachePolicy {
                 .or(() -> Optional.ofNullable(response.get(HttpHeaders.EXPIRES))
                         .filter(expires -> cdnCacheControl(response).isEmpty())
                         // Repeated headers join to an invalid date, which means stale (RFC 9111, section 4.2.1).
-                        .map(expires -> timeUntilExpires(parseDateHeader(response).orElse(received), String.join(", ", expires))));
+                        .map(expires -> timeUntilExpires(
+                                parseDateHeader(response).orElse(received), String.join(", ", expires))));
     }
 
     private static Optional<Instant> parseDateHeader(HttpHeaders response) {

@@ -10,7 +10,7 @@ import dev.holdfast.gateway.stage.BodyCopier;
 import dev.holdfast.gateway.stage.ForwardingChain;
 import dev.holdfast.gateway.stage.Subrequest;
 import dev.holdfast.gateway.stage.SubrequestResponse;
-import dev.holdfast.model.topology.CacheSettings;
+import dev.holdfast.model.traffic.CacheSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;

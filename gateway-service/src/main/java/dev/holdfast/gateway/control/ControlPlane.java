@@ -7,6 +7,7 @@ import dev.holdfast.gateway.control.apiproxy.ApiProxyConfiguration;
 import dev.holdfast.gateway.control.openapi.OpenApiController;
 import dev.holdfast.gateway.control.problem.ProblemConfiguration;
 import dev.holdfast.gateway.control.status.StatusConfiguration;
+import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import java.time.Duration;
 import org.springdoc.core.configuration.SpringDocConfiguration;
 import org.springdoc.core.properties.SpringDocConfigProperties;

@@ -3,8 +3,8 @@ package dev.holdfast.gateway.distance;
 import static java.util.Comparator.naturalOrder;
 
 import dev.holdfast.gateway.routing.RoutingTableHolder;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -68,8 +68,8 @@ public final class RegionLatencyMonitor implements AutoCloseable {
         private RegionLatency withMeasurement(Optional<Duration> measured) {
             double nowLost = measured.isPresent() ? 0 : 1;
             return new RegionLatency(
-                    measured.map(now ->
-                                    time.map(before -> movingAverage(before, now)).orElse(now))
+                    measured.map(now -> time.map(before -> movingAverage(before, now))
+                                    .orElse(now))
                             .or(() -> time),
                     measured.isPresent() ? 0 : consecutiveFailures + 1,
                     loss * (1 - LOSS_SMOOTHING) + nowLost * LOSS_SMOOTHING);
@@ -152,12 +152,13 @@ public final class RegionLatencyMonitor implements AutoCloseable {
         List<Map<RegionId, List<Endpoint>>> serving = table.get().clusters().stream()
                 .map(cluster -> cluster.addressesByRegion(true))
                 .toList();
-        serving.forEach(cluster -> cluster.forEach((region, addresses) -> addAddresses(nodes, region, addresses.subList(0, 1))));
+        serving.forEach(cluster ->
+                cluster.forEach((region, addresses) -> addAddresses(nodes, region, addresses.subList(0, 1))));
         serving.forEach(cluster -> cluster.forEach((region, addresses) -> addAddresses(nodes, region, addresses)));
         table.get()
                 .clusters()
-                .forEach(cluster ->
-                        cluster.addressesByRegion(false).forEach((region, addresses) -> addAddresses(nodes, region, addresses)));
+                .forEach(cluster -> cluster.addressesByRegion(false)
+                        .forEach((region, addresses) -> addAddresses(nodes, region, addresses)));
         return nodes.size() > 1 ? nodes : Map.of();
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.distance;
 
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package dev.holdfast.gateway.ejection;
 
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Ejection;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.traffic.Ejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -83,8 +83,9 @@ final class ClusterOutlierDetector {
             halfOpen = false;
         }
         // An ejected node may still respond, and its half-open period has not started yet.
-        state.tracking =
-                halfOpen || ejected.contains(node) || state.window.recentCounts().failures() > 0;
+        state.tracking = halfOpen
+                || ejected.contains(node)
+                || state.window.recentCounts().failures() > 0;
     }
 
     synchronized boolean recordFailure(
@@ -217,7 +218,8 @@ final class ClusterOutlierDetector {
         }
 
         private FailureRateWindow.Counts windowCounts(long now) {
-            return window.recentCounts().plusSuccesses(priorSuccesses.countAfter(now - FailureRateWindow.WINDOW.toNanos()));
+            return window.recentCounts()
+                    .plusSuccesses(priorSuccesses.countAfter(now - FailureRateWindow.WINDOW.toNanos()));
         }
     }
 

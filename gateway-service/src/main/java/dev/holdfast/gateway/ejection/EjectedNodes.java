@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.ejection;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

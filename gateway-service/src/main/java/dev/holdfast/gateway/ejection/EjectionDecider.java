@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.ejection;
 
-import dev.holdfast.model.topology.Ejection;
+import dev.holdfast.model.traffic.Ejection;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.holdfast.gateway.feed;
 
 import dev.holdfast.api.RoutingUpdate;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.ClusterId;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;

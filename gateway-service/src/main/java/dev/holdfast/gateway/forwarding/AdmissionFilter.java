@@ -1,8 +1,9 @@
 package dev.holdfast.gateway.forwarding;
 
-import dev.holdfast.gateway.forwarding.RequestRejectedException.Reason;
+import dev.holdfast.gateway.http.RequestRejectedException;
+import dev.holdfast.gateway.http.RequestRejectedException.Reason;
 import dev.holdfast.gateway.overload.AdmissionController;
-import dev.holdfast.model.topology.Limits;
+import dev.holdfast.model.traffic.Limits;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
@@ -14,11 +15,11 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /** Rejects requests that exceed the cluster's concurrency limits, before a node is selected. */
-final class AdmissionFilter implements GlobalFilter, Ordered {
+public final class AdmissionFilter implements GlobalFilter, Ordered {
 
     private final LongSupplier nanoClock;
 
-    AdmissionFilter(LongSupplier nanoClock) {
+    public AdmissionFilter(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.client.ClientAddress;
-import dev.holdfast.model.topology.HashKey;
+import dev.holdfast.model.traffic.HashKey;
 import java.util.Optional;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.server.reactive.ServerHttpRequest;

@@ -5,7 +5,15 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.C
 
 import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.balancing.SelectedNode;
-import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.gateway.http.HopByHopHeaders;
+import dev.holdfast.gateway.http.RequestRejectedException;
+import dev.holdfast.gateway.transport.InterimResponses;
+import dev.holdfast.gateway.transport.NodeConnection;
+import dev.holdfast.gateway.transport.RefusedStreamDetector;
+import dev.holdfast.gateway.transport.ResponseHandler;
+import dev.holdfast.gateway.transport.ResponseTrailersHandler;
+import dev.holdfast.gateway.transport.Tunnel;
+import dev.holdfast.model.traffic.NodeProtocol;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;

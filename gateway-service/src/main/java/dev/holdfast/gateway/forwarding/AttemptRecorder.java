@@ -9,7 +9,7 @@ import dev.holdfast.gateway.hints.HintSender;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.holdfast.gateway.retry.HedgeDelayEstimator;
 import dev.holdfast.gateway.retry.RetryBudget;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.RoutingTable;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;

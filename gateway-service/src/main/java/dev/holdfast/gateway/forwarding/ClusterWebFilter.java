@@ -4,6 +4,9 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.gateway.http.PathNormalizer;
+import dev.holdfast.gateway.http.RequestTarget;
+import dev.holdfast.gateway.http.SingleWriteResponse;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
@@ -29,7 +32,7 @@ import reactor.netty.http.server.HttpServerRequest;
  * Passes every request that matches a route to the gateway's filters, with one lookup regardless of the number of
  * routes. Runs before Spring's handler mappings, which would handle CORS preflight requests instead of forwarding them.
  */
-final class ClusterWebFilter implements WebFilter, Ordered {
+public final class ClusterWebFilter implements WebFilter, Ordered {
 
     /** The attribute that holds the {@link ForwardedRequest}. */
     static final String REQUEST = ForwardedRequest.class.getName();
@@ -54,7 +57,7 @@ final class ClusterWebFilter implements WebFilter, Ordered {
      *
      * @param stages what requests pass through before they reach a node, in order
      */
-    ClusterWebFilter(
+    public ClusterWebFilter(
             FilteringWebHandler filters,
             RoutingTableHolder table,
             ClusterForwardingRegistry registry,

@@ -1,15 +1,17 @@
 package dev.holdfast.gateway.forwarding;
 
-import reactor.netty.http.HttpDecoderSpec;
-import dev.holdfast.gateway.DataPlaneLimits;
-import dev.holdfast.gateway.GatewaySettings;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.gateway.settings.DataPlaneLimits;
+import dev.holdfast.gateway.settings.GatewaySettings;
+import dev.holdfast.gateway.transport.AddressWatcher;
+import dev.holdfast.gateway.transport.PooledConnectionCodec;
+import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.ChannelOption;
 import io.netty.resolver.AddressResolverGroup;
 import java.time.Duration;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 import reactor.netty.ChannelPipelineConfigurer;
+import reactor.netty.http.HttpDecoderSpec;
 import reactor.netty.http.HttpResources;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
@@ -23,7 +25,7 @@ import reactor.netty.transport.NameResolverProvider;
  * node received the request. Retryable requests therefore use any connection. Other requests use a new or recently used
  * connection, which no node closes that soon.
  */
-final class ConnectionPool implements SmartLifecycle {
+public final class ConnectionPool implements SmartLifecycle {
 
     /** Servers that support keep-alive retain idle connections for at least 2 s. */
     private static final Duration SHORT_MAX_IDLE = Duration.ofSeconds(1);
@@ -47,7 +49,7 @@ final class ConnectionPool implements SmartLifecycle {
 
     private volatile boolean running;
 
-    ConnectionPool(GatewaySettings settings) {
+    public ConnectionPool(GatewaySettings settings) {
         this(
                 settings,
                 NameResolverProvider.builder()
@@ -57,7 +59,7 @@ final class ConnectionPool implements SmartLifecycle {
     }
 
     /** @param resolvers resolves the host names of nodes, and is closed by {@link #stop} */
-    ConnectionPool(GatewaySettings settings, AddressResolverGroup<?> resolvers) {
+    public ConnectionPool(GatewaySettings settings, AddressResolverGroup<?> resolvers) {
         this.resolvers = resolvers;
         this.initializer = (observer, channel, node) -> {
             PooledConnectionCodec.install(channel.pipeline(), settings.limits());
@@ -87,12 +89,12 @@ final class ConnectionPool implements SmartLifecycle {
     }
 
     /** Returns the client for requests that can be retried. */
-    HttpClient retryableClient() {
+    public HttpClient retryableClient() {
         return pooledClient(retryablePool);
     }
 
     /** Returns the client for requests that cannot be retried. */
-    HttpClient forNonRetryable() {
+    public HttpClient forNonRetryable() {
         return pooledClient(nonRetryablePool);
     }
 
@@ -145,9 +147,8 @@ final class ConnectionPool implements SmartLifecycle {
         return running;
     }
 
-    static <T extends HttpDecoderSpec<T>> T withSizeLimits(T decoder, DataPlaneLimits limits) {
+    public static <T extends HttpDecoderSpec<T>> T withSizeLimits(T decoder, DataPlaneLimits limits) {
         return decoder.maxInitialLineLength((int) limits.requestLine().toBytes())
                 .maxHeaderSize((int) limits.headers().toBytes());
     }
-
 }

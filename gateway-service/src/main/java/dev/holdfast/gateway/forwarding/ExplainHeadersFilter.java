@@ -17,14 +17,14 @@ import reactor.core.publisher.Mono;
  * Adds {@code x-holdfast-*} headers that show which node served a request and why, if the request carries the secret.
  * They replace any headers of the same names from the node.
  */
-final class ExplainHeadersFilter implements GlobalFilter, Ordered {
+public final class ExplainHeadersFilter implements GlobalFilter, Ordered {
 
     /** Carries the secret. It is not forwarded to nodes. */
     static final String REQUEST_HEADER = "X-Holdfast-Explain";
 
     private final byte[] secret;
 
-    ExplainHeadersFilter(String secret) {
+    public ExplainHeadersFilter(String secret) {
         this.secret = secret.getBytes(StandardCharsets.UTF_8);
     }
 

@@ -1,22 +1,27 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.gateway.DataPlaneLimits;
 import dev.holdfast.gateway.balancing.AttemptedNodes;
 import dev.holdfast.gateway.balancing.NodeRequest;
 import dev.holdfast.gateway.client.ClientAddress;
+import dev.holdfast.gateway.http.GrpcTimeout;
+import dev.holdfast.gateway.http.RequestBody;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.retry.RetryRules;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.routing.RoutedCluster;
+import dev.holdfast.gateway.settings.DataPlaneLimits;
 import dev.holdfast.gateway.stage.Subrequest;
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.BalancingPolicy;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.NodeProtocol;
-import dev.holdfast.model.topology.RegionPolicy;
-import dev.holdfast.model.topology.Retries;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.gateway.transport.NodeConnection;
+import dev.holdfast.gateway.transport.ReadTimeout;
+import dev.holdfast.gateway.transport.ReadTimeoutConnection;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.BalancingPolicy;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.RegionPolicy;
+import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.model.traffic.Route;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -49,7 +54,7 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerRequest;
 
 /** A client's request across all its attempts. Thread-safe, because hedged attempts run concurrently. */
-final class ForwardedRequest {
+public final class ForwardedRequest {
 
     /** Methods whose bodies the HTTP client buffers completely before it sends them. */
     private static final Set<HttpMethod> BUFFERED_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.DELETE);
@@ -90,7 +95,7 @@ final class ForwardedRequest {
     private volatile boolean hedged;
 
     /** The limits and the clock that apply to all requests. */
-    record Context(DataPlaneLimits limits, LongSupplier nanoClock) {}
+    public record Context(DataPlaneLimits limits, LongSupplier nanoClock) {}
 
     ForwardedRequest(
             ServerWebExchange exchange, RouteMatch match, ClusterForwardingState forwardingState, Context context) {

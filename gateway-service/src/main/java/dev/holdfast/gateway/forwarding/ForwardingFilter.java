@@ -6,11 +6,12 @@ import dev.holdfast.gateway.activity.GatewayMeters;
 import dev.holdfast.gateway.activity.NodeStats;
 import dev.holdfast.gateway.activity.NodeStatsRegistry;
 import dev.holdfast.gateway.balancing.SelectedNode;
+import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.Target;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.NodeProtocol;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.TooLongFrameException;
 import java.io.IOException;
@@ -38,7 +39,7 @@ import reactor.netty.internal.shaded.reactor.pool.PoolAcquireTimeoutException;
  * Sends a request to a node, and retries on another node if the rules allow it. Completes when the headers of the
  * selected response have arrived, or fails with a problem.
  */
-final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Attempts {
+public final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Attempts {
 
     private static final Logger log = LoggerFactory.getLogger(ForwardingFilter.class);
 
@@ -55,7 +56,7 @@ final class ForwardingFilter implements GlobalFilter, Ordered, HedgedRequest.Att
     private final GatewayMeters meters;
     private final LongSupplier nanoClock;
 
-    ForwardingFilter(
+    public ForwardingFilter(
             RoutingTableHolder table,
             NodeStatsRegistry nodes,
             AttemptRecorder recorder,

@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.forwarding.ProtocolClients.Clients;
+import dev.holdfast.gateway.http.RequestTarget;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -19,7 +20,7 @@ import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientRequest;
 
 /** Sends attempts to nodes, using the cluster's protocol. */
-final class NodeClient {
+public final class NodeClient {
 
     /** The body is sent anyway after this time, because some servers ignore {@code Expect} (RFC 9110, section 10.1.1). */
     private static final Duration CONTINUE_TIMEOUT = Duration.ofSeconds(1);
@@ -27,7 +28,7 @@ final class NodeClient {
     private final ProtocolClients clients;
     private final RequestHeadersFilter headers;
 
-    NodeClient(ProtocolClients clients, RequestHeadersFilter headers) {
+    public NodeClient(ProtocolClients clients, RequestHeadersFilter headers) {
         this.clients = clients;
         this.headers = headers;
     }

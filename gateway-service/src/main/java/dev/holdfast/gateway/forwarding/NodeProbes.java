@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
  * refused or reset connection also shows that the host is running; the node may be finishing requests before it stops.
  * Concurrent callers share one probe per node. Thread-safe.
  */
-final class NodeProbes {
+public final class NodeProbes {
 
     /** Lets operators filter probes out of access logs. */
     static final String USER_AGENT = "holdfast-probe";
@@ -43,7 +43,7 @@ final class NodeProbes {
             .<NodeStats, Probe>build()
             .asMap();
 
-    NodeProbes(ProtocolClients clients, LongSupplier nanoClock) {
+    public NodeProbes(ProtocolClients clients, LongSupplier nanoClock) {
         this.clients = clients;
         this.nanoClock = nanoClock;
     }

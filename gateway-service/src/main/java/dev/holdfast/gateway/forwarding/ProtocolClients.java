@@ -3,8 +3,8 @@ package dev.holdfast.gateway.forwarding;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.NodeProtocol;
-import dev.holdfast.model.topology.NodeTls;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.ByteArrayInputStream;
@@ -21,7 +21,7 @@ import reactor.netty.http.client.HttpClient;
 import reactor.netty.tcp.SslProvider;
 
 /** Provides the upstream HTTP clients for each node protocol. Thread-safe. */
-final class ProtocolClients {
+public final class ProtocolClients {
 
     /** The number of TLS configurations whose clients are cached. Evicted clients are created again. */
     private static final int MAX_TLS_CONFIGURATIONS = 1000;
@@ -45,7 +45,7 @@ final class ProtocolClients {
      *
      * @param handshakeTimeout timeout of the TLS handshake with a node
      */
-    ProtocolClients(ConnectionPool pool, Duration handshakeTimeout) {
+    public ProtocolClients(ConnectionPool pool, Duration handshakeTimeout) {
         this.pool = pool;
         this.http1 = new Clients(pool.retryableClient(), pool.forNonRetryable(), pool.unpooledClient());
         // No client opens a connection per stream, so a recently used connection has to suffice.

@@ -1,26 +1,27 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.activity.GatewayMeters;
-import dev.holdfast.gateway.forwarding.RequestRejectedException.Reason;
+import dev.holdfast.gateway.http.RequestRejectedException;
+import dev.holdfast.gateway.http.RequestRejectedException.Reason;
 import dev.holdfast.gateway.ratelimit.ClientKeys;
 import dev.holdfast.gateway.ratelimit.ClientRateLimiter;
 import dev.holdfast.gateway.routing.RouteMatch;
 import dev.holdfast.gateway.stage.ForwardingChain;
 import dev.holdfast.gateway.stage.ForwardingStage;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RateLimit;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.RateLimit;
 import java.time.Duration;
 import java.util.Optional;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /** Rejects requests that exceed the route's per-client rate limit, before any other processing. */
-final class RateLimitStage implements ForwardingStage {
+public final class RateLimitStage implements ForwardingStage {
 
     private final ClientRateLimiter limiter;
     private final GatewayMeters meters;
 
-    RateLimitStage(ClientRateLimiter limiter, GatewayMeters meters) {
+    public RateLimitStage(ClientRateLimiter limiter, GatewayMeters meters) {
         this.limiter = limiter;
         this.meters = meters;
     }

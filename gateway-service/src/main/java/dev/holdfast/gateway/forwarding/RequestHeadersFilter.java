@@ -3,7 +3,9 @@ package dev.holdfast.gateway.forwarding;
 import dev.holdfast.gateway.client.ClientAddress;
 import dev.holdfast.gateway.client.ForwardedFor;
 import dev.holdfast.gateway.client.TrustedAddresses;
-import dev.holdfast.model.topology.NodeProtocol;
+import dev.holdfast.gateway.http.HopByHopHeaders;
+import dev.holdfast.gateway.http.RequestRules;
+import dev.holdfast.model.traffic.NodeProtocol;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,7 @@ import reactor.netty.http.server.HttpServerRequest;
  * {@code X-Forwarded-For}, {@code -Proto}, {@code -Host}, {@code -Port} and {@code Forwarded}. Incoming values of those
  * headers are dropped unless they come from a trusted proxy.
  */
-final class RequestHeadersFilter implements HttpHeadersFilter {
+public final class RequestHeadersFilter implements HttpHeadersFilter {
 
     private static final String X_FORWARDED_PREFIX = "x-forwarded-";
 
@@ -43,7 +45,7 @@ final class RequestHeadersFilter implements HttpHeadersFilter {
 
     private final TrustedAddresses trusted;
 
-    RequestHeadersFilter(TrustedAddresses trusted) {
+    public RequestHeadersFilter(TrustedAddresses trusted) {
         this.trusted = trusted;
     }
 

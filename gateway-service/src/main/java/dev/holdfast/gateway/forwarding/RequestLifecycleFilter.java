@@ -1,6 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.gateway.http.RequestRejectedException;
 import dev.holdfast.gateway.retry.AttemptFailure;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -18,7 +19,7 @@ import reactor.netty.http.client.PrematureCloseException;
  * Records the end of a request, including its response body and for any outcome, and removes it from the in-flight
  * count.
  */
-final class RequestLifecycleFilter implements GlobalFilter, Ordered {
+public final class RequestLifecycleFilter implements GlobalFilter, Ordered {
 
     /** The outcome tag of a request that was rejected by a limit. */
     static final String REJECTED = "rejected";
@@ -27,7 +28,7 @@ final class RequestLifecycleFilter implements GlobalFilter, Ordered {
     private final GatewayMeters meters;
     private final LongSupplier nanoClock;
 
-    RequestLifecycleFilter(AttemptRecorder recorder, GatewayMeters meters, LongSupplier nanoClock) {
+    public RequestLifecycleFilter(AttemptRecorder recorder, GatewayMeters meters, LongSupplier nanoClock) {
         this.recorder = recorder;
         this.meters = meters;
         this.nanoClock = nanoClock;

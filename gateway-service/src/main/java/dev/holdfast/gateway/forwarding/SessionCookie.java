@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.forwarding;
 
 import dev.holdfast.gateway.balancing.SessionToken;
-import dev.holdfast.model.topology.StickyCookie;
+import dev.holdfast.model.traffic.StickyCookie;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpCookie;

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.mirror;
 
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import java.net.InetSocketAddress;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;

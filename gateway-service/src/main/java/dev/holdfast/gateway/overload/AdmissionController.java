@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.overload;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Limits;
-import dev.holdfast.model.topology.Priority;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.Limits;
+import dev.holdfast.model.traffic.Priority;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.ratelimit;
 
 import dev.holdfast.gateway.client.ClientAddress;
-import dev.holdfast.model.replication.Digest;
-import dev.holdfast.model.topology.RateLimit;
+import dev.holdfast.model.postgres.Digest;
+import dev.holdfast.model.traffic.RateLimit;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.HexFormat;

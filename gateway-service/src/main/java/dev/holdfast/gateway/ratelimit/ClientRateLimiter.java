@@ -3,8 +3,8 @@ package dev.holdfast.gateway.ratelimit;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
-import dev.holdfast.model.topology.RateLimit;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.RateLimit;
+import dev.holdfast.model.traffic.Route;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

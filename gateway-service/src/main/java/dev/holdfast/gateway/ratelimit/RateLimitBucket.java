@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.ratelimit;
 
-import dev.holdfast.model.topology.RateLimit;
+import dev.holdfast.model.traffic.RateLimit;
 
 /**
  * The rate limit state of one client, using the generic cell rate algorithm (GCRA). Instead of counting requests, it

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.retry;
 
-import dev.holdfast.model.topology.Retries;
+import dev.holdfast.model.traffic.Retries;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

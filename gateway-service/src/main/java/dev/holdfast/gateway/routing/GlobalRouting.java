@@ -1,18 +1,18 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
-import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeProtocol;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.Retries;
-import dev.holdfast.model.topology.Route;
-import dev.holdfast.model.topology.StickyCookie;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.model.traffic.Route;
+import dev.holdfast.model.traffic.StickyCookie;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.Route;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Route;
 
 /**
  * The result of a route lookup.

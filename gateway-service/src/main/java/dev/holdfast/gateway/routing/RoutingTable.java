@@ -1,11 +1,11 @@
 package dev.holdfast.gateway.routing;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Route;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.routing;
 
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
 import java.util.Map;
 
 /**

@@ -7,11 +7,11 @@ import dev.holdfast.gateway.tcp.route.ReadOnlyRoute;
 import dev.holdfast.gateway.tcp.route.ReadWriteRoute;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.gateway.tcp.route.TrackedPrimary;
-import dev.holdfast.model.replication.PostgresSettings.Listeners;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.policy.PostgresSettings.Listeners;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -124,11 +124,11 @@ final class ClusterListeners {
     /** Records the result of a lag probe, unless its parameters are out of date. */
     void onLagResult(LagQuery query, boolean within) {
         TcpListener listener = listeners.get(ListenerKind.READ_ONLY);
-        boolean stillCurrent =
-                query.maximumLag() == ListenerPlan.declaredListeners(clusterSnapshot).maximumLag()
-                        && ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
-                                .anyMatch(node -> node.id().equals(query.node())
-                                        && node.failover().agent().equals(Optional.of(query.agent())));
+        boolean stillCurrent = query.maximumLag()
+                        == ListenerPlan.declaredListeners(clusterSnapshot).maximumLag()
+                && ReadOnlyRoute.standbysToProbe(clusterSnapshot, trackedPrimary).stream()
+                        .anyMatch(node -> node.id().equals(query.node())
+                                && node.failover().agent().equals(Optional.of(query.agent())));
         if (listener == null || !stillCurrent) {
             return;
         }

@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import java.util.function.Consumer;
 
 /** Queries an agent for whether its primary accepts clients. */

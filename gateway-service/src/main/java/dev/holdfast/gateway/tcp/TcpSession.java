@@ -3,7 +3,7 @@ package dev.holdfast.gateway.tcp;
 import dev.holdfast.gateway.tcp.route.ReadOnlyRoute;
 import dev.holdfast.gateway.tcp.route.TcpRoute;
 import dev.holdfast.gateway.tcp.route.TcpTarget;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -2,8 +2,8 @@ package dev.holdfast.gateway.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,8 @@ import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
 import dev.holdfast.gateway.ejection.OutlierDetector;
 import dev.holdfast.gateway.routing.RoutingTable;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

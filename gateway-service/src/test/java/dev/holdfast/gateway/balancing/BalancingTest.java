@@ -6,13 +6,13 @@ import dev.holdfast.gateway.ejection.EjectedNodes;
 import dev.holdfast.gateway.routing.RoutedCluster;
 import dev.holdfast.gateway.routing.Target;
 import dev.holdfast.gateway.routing.TestClusters;
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.BalancingPolicy;
-import dev.holdfast.model.topology.Ejection;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.BalancingPolicy;
+import dev.holdfast.model.traffic.Ejection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +114,8 @@ class BalancingTest {
                         Ejection.DEFAULT),
                 size,
                 Math.min(size, healthy));
-        Candidates candidates = Candidates.of(cluster, Candidates.availableTargets(cluster.serving(), EjectedNodes.NONE));
+        Candidates candidates =
+                Candidates.of(cluster, Candidates.availableTargets(cluster.serving(), EjectedNodes.NONE));
         int available = Math.min(size, healthy);
         assertThat(candidates.panic()).isEqualTo(available * 100 < threshold * size);
         List<Target> targets = candidates.tiers().stream()

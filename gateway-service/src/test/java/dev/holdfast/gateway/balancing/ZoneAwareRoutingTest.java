@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.holdfast.gateway.routing.Locality;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -30,7 +30,8 @@ class CacheControlTest {
         assertThat(CacheControl.of(List.of("max-age=1, max-age=100")).durationOf("max-age"))
                 .contains(Duration.ofSeconds(1));
         assertThat(CacheControl.of(List.of("max-age=-5")).durationOf("max-age")).contains(Duration.ZERO);
-        assertThat(CacheControl.of(List.of("max-age=soon")).durationOf("max-age")).contains(Duration.ZERO);
+        assertThat(CacheControl.of(List.of("max-age=soon")).durationOf("max-age"))
+                .contains(Duration.ZERO);
         assertThat(CacheControl.of(List.of("max-age=99999999999999999999")).durationOf("max-age"))
                 .hasValueSatisfying(time -> assertThat(time).isGreaterThan(Duration.ofDays(365)));
     }

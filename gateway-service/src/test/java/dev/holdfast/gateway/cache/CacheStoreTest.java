@@ -2,8 +2,8 @@ package dev.holdfast.gateway.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.holdfast.gateway.control;
 
-import dev.holdfast.api.GatewayNodeView;
-import dev.holdfast.api.GatewayTrafficView;
-import dev.holdfast.api.NodeTrafficView;
+import dev.holdfast.api.gateway.GatewayNodeView;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.gateway.activity.NodeActivity;
 import dev.holdfast.gateway.activity.NodeActivity.ObservedFailure;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

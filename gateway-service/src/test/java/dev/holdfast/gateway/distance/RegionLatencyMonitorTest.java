@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.within;
 import dev.holdfast.gateway.routing.RoutingTableHolder;
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.model.StoreFixtures;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Ejection;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.RegionPolicy;
-import dev.holdfast.model.topology.RegionPreference;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.model.traffic.RegionPolicy;
+import dev.holdfast.model.traffic.RegionPreference;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -78,7 +78,9 @@ class RegionLatencyMonitorTest {
             times.put(3, Duration.ofMillis(20));
             declare(RegionPolicy.LATENCY);
             monitor.measure();
-            assertThat(monitor.nearestRegions()).as("the fastest node in eu is used").isEqualTo(regions("eu us"));
+            assertThat(monitor.nearestRegions())
+                    .as("the fastest node in eu is used")
+                    .isEqualTo(regions("eu us"));
             times.put(2, Duration.ofMillis(30));
             monitor.measure();
             assertThat(monitor.nearestRegions())

@@ -3,9 +3,9 @@ package dev.holdfast.gateway.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.overload.AdmissionController.Decision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Limits;
-import dev.holdfast.model.topology.Priority;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.Limits;
+import dev.holdfast.model.traffic.Priority;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;

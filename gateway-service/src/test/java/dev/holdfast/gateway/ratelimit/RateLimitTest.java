@@ -2,8 +2,8 @@ package dev.holdfast.gateway.ratelimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.RateLimit;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.RateLimit;
+import dev.holdfast.model.traffic.Route;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

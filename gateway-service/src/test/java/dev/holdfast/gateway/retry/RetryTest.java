@@ -2,7 +2,7 @@ package dev.holdfast.gateway.retry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.Retries;
+import dev.holdfast.model.traffic.Retries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

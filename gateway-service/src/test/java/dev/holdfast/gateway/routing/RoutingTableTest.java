@@ -4,29 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.Lsn;
 import dev.holdfast.model.replication.PendingSpareWork;
-import dev.holdfast.model.replication.PostgresSettings;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.Balancing;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Ejection;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Redundancy;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.model.traffic.Route;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -168,7 +168,8 @@ class RoutingTableTest {
                 .containsExactly("n1 healthy");
 
         PrimaryRecord designated = steady.with(steady.primaryState()
-                        .designatePrimary(new NodeId("n2"), new WalPosition(1, Lsn.ZERO), SyncQuorum.NONE, SyncQuorum.NONE, 2))
+                        .designatePrimary(
+                                new NodeId("n2"), new WalPosition(1, Lsn.ZERO), SyncQuorum.NONE, SyncQuorum.NONE, 2))
                 .transitionTo(FailoverPhase.PROMOTING, Instant.EPOCH, Optional.empty());
         assertThat(serving(Optional.of(designated))).isEmpty();
         assertThat(serving(Optional.of(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.tcp;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.testing.FreePort;
 import java.time.Duration;
 import java.util.ArrayList;

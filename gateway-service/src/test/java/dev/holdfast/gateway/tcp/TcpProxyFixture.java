@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.tcp;
 
 import dev.holdfast.gateway.tcp.route.PostgresClusterBuilder;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.holdfast.health.dependency;
 
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.id.ClusterId;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.holdfast.health.evidence;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.platform.store.StateView;
 
 /** Looks up the node that a request names, and fails the request if the node does not exist. */

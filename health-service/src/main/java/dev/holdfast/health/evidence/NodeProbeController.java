@@ -5,7 +5,7 @@ import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.health.observer.LocalObserver;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -44,7 +44,8 @@ class NodeProbeController implements NodeProbeApi {
                         TimeoutException.class,
                         timedOut -> unavailableProblem("The check of node " + id + " timed out. Retry the request."))
                 .blockOptional()
-                .orElseThrow(() -> unavailableProblem("This observer has not loaded node " + id + " yet. Retry in a second."));
+                .orElseThrow(() ->
+                        unavailableProblem("This observer has not loaded node " + id + " yet. Retry in a second."));
     }
 
     private static ProblemException unavailableProblem(String detail) {

@@ -1,6 +1,6 @@
 package dev.holdfast.health.isolation;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 

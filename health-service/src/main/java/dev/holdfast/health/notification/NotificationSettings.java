@@ -1,7 +1,7 @@
 package dev.holdfast.health.notification;
 
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.JournalEventType;
-import dev.holdfast.model.topology.RegionId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;

@@ -1,10 +1,10 @@
 package dev.holdfast.health.notification;
 
 import dev.holdfast.health.notification.NotificationSettings.Webhook;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
 import dev.holdfast.model.journal.JournalEvent;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.topology.Node;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;

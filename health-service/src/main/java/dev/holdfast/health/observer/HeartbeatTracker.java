@@ -2,7 +2,7 @@ package dev.holdfast.health.observer;
 
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import dev.holdfast.platform.store.ObserverRegistry;

@@ -16,11 +16,11 @@ import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
 import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -104,7 +104,9 @@ final class ObserverRuntime implements OpinionListener, Disposable {
                         .map(Node::region)
                         .distinct()
                         .<MultiGauge.Row<?>>map(region -> MultiGauge.Row.of(
-                                Tags.of("region", region.value()), tracker, source -> countDownNodes(source, state, region)))
+                                Tags.of("region", region.value()),
+                                tracker,
+                                source -> countDownNodes(source, state, region)))
                         .toList(),
                 true);
     }

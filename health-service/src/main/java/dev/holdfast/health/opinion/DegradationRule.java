@@ -1,7 +1,7 @@
 package dev.holdfast.health.opinion;
 
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.topology.HealthCheck;
 
 /**
  * Decides when an UP opinion is degraded. {@code fall} consecutive degraded checks set the flag, and {@code rise}

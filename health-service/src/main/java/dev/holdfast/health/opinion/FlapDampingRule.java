@@ -1,7 +1,7 @@
 package dev.holdfast.health.opinion;
 
 import dev.holdfast.health.opinion.NodeCheckState.Streak;
-import dev.holdfast.model.topology.FlapDamping;
+import dev.holdfast.model.check.FlapDamping;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

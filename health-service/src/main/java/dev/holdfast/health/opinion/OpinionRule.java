@@ -1,8 +1,8 @@
 package dev.holdfast.health.opinion;
 
 import dev.holdfast.health.opinion.NodeCheckState.Streak;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.Opinion;
-import dev.holdfast.model.topology.HealthCheck;
 import java.time.Duration;
 import java.util.Optional;
 

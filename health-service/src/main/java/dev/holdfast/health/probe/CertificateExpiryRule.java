@@ -1,7 +1,7 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.model.check.CertificateCheck;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.topology.CertificateCheck;
 import java.time.Duration;
 import java.time.Instant;
 

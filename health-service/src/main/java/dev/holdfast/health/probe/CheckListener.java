@@ -2,7 +2,7 @@ package dev.holdfast.health.probe;
 
 import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.util.Map;
 

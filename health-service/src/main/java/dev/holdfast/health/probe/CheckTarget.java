@@ -1,13 +1,13 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.NodeTls;
+import dev.holdfast.model.traffic.NodeTls;
 import java.util.HashMap;
 import java.util.Map;
 

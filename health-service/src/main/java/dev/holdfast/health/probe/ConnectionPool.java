@@ -1,7 +1,7 @@
 package dev.holdfast.health.probe;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.Optional;

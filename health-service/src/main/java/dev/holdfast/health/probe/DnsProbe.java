@@ -1,6 +1,6 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.model.topology.DnsCheck;
+import dev.holdfast.model.check.DnsCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.holdfast.health.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.model.topology.GrpcCheck;
-import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.check.GrpcCheck;
+import dev.holdfast.model.check.HealthCheck;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -93,7 +93,8 @@ final class GrpcProbe implements ProtocolProbe {
 
     private static ProbeOutput errorStatusOutput(HttpHeaders headers) {
         return ProbeOutput.unexpected("gRPC health check failed with status %s %s"
-                .formatted(headers.get("grpc-status", "none"), ProbeOutput.quoteExcerpt(headers.get("grpc-message", ""))));
+                .formatted(
+                        headers.get("grpc-status", "none"), ProbeOutput.quoteExcerpt(headers.get("grpc-message", ""))));
     }
 
     private static byte[] encodeRequest(String service) {

@@ -1,8 +1,8 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.model.check.HeartbeatCheck;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.topology.HeartbeatCheck;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.time.Duration;

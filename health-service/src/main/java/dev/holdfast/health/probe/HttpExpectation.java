@@ -3,8 +3,8 @@ package dev.holdfast.health.probe;
 import com.google.re2j.Pattern;
 import com.jayway.jsonpath.JsonPath;
 import com.jayway.jsonpath.PathNotFoundException;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.HttpCheck;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.HttpCheck;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.BitSet;
 import java.util.Map;
@@ -46,7 +46,8 @@ final class HttpExpectation {
                 return ProbeOutput.unexpected(
                         value == null
                                 ? "%s, but header %s is missing".formatted(detail, expected.getKey())
-                                : "%s, but %s is %s".formatted(detail, expected.getKey(), ProbeOutput.quoteExcerpt(value)));
+                                : "%s, but %s is %s"
+                                        .formatted(detail, expected.getKey(), ProbeOutput.quoteExcerpt(value)));
             }
         }
         return ProbeOutput.success(detail);

@@ -1,7 +1,7 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.model.topology.HttpCheck;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.check.HttpCheck;
+import dev.holdfast.model.id.NodeId;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpResponseDecoder;
@@ -55,7 +55,8 @@ final class HttpProbe implements ProtocolProbe {
 
     private Mono<ProbeOutput> executeOnNewConnection(CheckTarget target, ConnectionState state) {
         return connector.openChannel(target, state).flatMap(channel -> {
-            ProbeConnection connection = new ProbeConnection(target, channel, state, connectionLifetime(target.node()), pool);
+            ProbeConnection connection =
+                    new ProbeConnection(target, channel, state, connectionLifetime(target.node()), pool);
             channel.pipeline().addLast(new ResponseDecoder(target), connection);
             return connection.execute();
         });

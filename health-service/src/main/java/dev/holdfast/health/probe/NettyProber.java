@@ -1,11 +1,11 @@
 package dev.holdfast.health.probe;
 
+import dev.holdfast.model.check.CheckType;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.topology.CheckType;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import io.netty.handler.codec.DecoderException;
 import java.net.ConnectException;
@@ -134,7 +134,8 @@ public final class NettyProber implements Prober {
                 .filter(bound -> latency.compareTo(bound) > 0)
                 .isPresent();
         return slow && output.outcome().isSuccess()
-                ? new ProbeOutput(ProbeOutcome.DEGRADED, "%s, after %d ms".formatted(output.detail(), toPositiveMillis(latency)))
+                ? new ProbeOutput(
+                        ProbeOutcome.DEGRADED, "%s, after %d ms".formatted(output.detail(), toPositiveMillis(latency)))
                 : output;
     }
 
@@ -150,7 +151,8 @@ public final class NettyProber implements Prober {
                 ProbeOutput.unexpected("received %s, but not the expected response within %d ms"
                         .formatted(state.partialResponse().get(), toPositiveMillis(check.timeout())));
             case TimeoutException _, io.netty.channel.ConnectTimeoutException _ ->
-                new ProbeOutput(ProbeOutcome.TIMEOUT, "no response within %d ms".formatted(toPositiveMillis(check.timeout())));
+                new ProbeOutput(
+                        ProbeOutcome.TIMEOUT, "no response within %d ms".formatted(toPositiveMillis(check.timeout())));
             case java.net.NoRouteToHostException _ -> new ProbeOutput(ProbeOutcome.UNREACHABLE, "no route to the node");
             case ConnectException _, PortUnreachableException _ ->
                 new ProbeOutput(ProbeOutcome.REFUSED, "connection refused");

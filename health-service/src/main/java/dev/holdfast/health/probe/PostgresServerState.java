@@ -1,6 +1,6 @@
 package dev.holdfast.health.probe;
 
-import dev.holdfast.model.topology.PostgresCheck;
+import dev.holdfast.model.check.PostgresCheck;
 import java.util.Locale;
 import java.util.Optional;
 

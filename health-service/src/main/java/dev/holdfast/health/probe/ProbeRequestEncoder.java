@@ -2,10 +2,10 @@ package dev.holdfast.health.probe;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.holdfast.model.topology.CheckType;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.HttpCheck;
+import dev.holdfast.model.check.CheckType;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.HttpCheck;
+import dev.holdfast.model.network.Endpoint;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -3,7 +3,7 @@ package dev.holdfast.health.probe;
 import dev.holdfast.health.opinion.CheckSample;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import reactor.core.scheduler.Scheduler;
  * Checks every target at its interval, with at most one in-flight check per target.
  *
  * <p>First checks are spread over the interval. Later checks start early by at most the jitter plus 5 ms, and never
- * late, so failures are detected within {@link dev.holdfast.model.topology.HealthCheck#maxDetectionTime}. All state is
+ * late, so failures are detected within {@link dev.holdfast.model.check.HealthCheck#maxDetectionTime}. All state is
  * confined to the loop thread. The public methods are thread-safe.
  *
  * <p>A pause of this process (a signal, garbage collection, a busy machine) would look like node timeouts. The loop

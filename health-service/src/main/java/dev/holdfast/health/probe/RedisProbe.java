@@ -2,8 +2,8 @@ package dev.holdfast.health.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.RedisCheck;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.RedisCheck;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -29,10 +29,11 @@ final class RedisProbe implements ProtocolProbe {
     public Mono<ProbeOutput> execute(CheckTarget target, ConnectionState state) {
         HealthCheck check = target.check();
         Optional<RedisCheck.Role> role = check.redis().flatMap(RedisCheck::role);
-        String request =
-                check.authorization().map(password -> encodeCommand("AUTH", password)).orElse("")
-                        + encodeCommand("PING")
-                        + role.map(any -> encodeCommand("ROLE")).orElse("");
+        String request = check.authorization()
+                        .map(password -> encodeCommand("AUTH", password))
+                        .orElse("")
+                + encodeCommand("PING")
+                + role.map(any -> encodeCommand("ROLE")).orElse("");
         return connector.exchange(
                 target,
                 state,
@@ -64,7 +65,8 @@ final class RedisProbe implements ProtocolProbe {
             return Optional.empty();
         }
         if (!rest.startsWith("+PONG")) {
-            return Optional.of(ProbeOutput.unexpected("PING returned " + ProbeOutput.quoteExcerpt(rest.substring(0, end))));
+            return Optional.of(
+                    ProbeOutput.unexpected("PING returned " + ProbeOutput.quoteExcerpt(rest.substring(0, end))));
         }
         return role.isEmpty()
                 ? Optional.of(ProbeOutput.success("Redis returned PONG"))
@@ -73,8 +75,8 @@ final class RedisProbe implements ProtocolProbe {
 
     private static Optional<ProbeOutput> evaluateRole(String received, RedisCheck.Role expected) {
         if (received.startsWith("-") && received.endsWith("\r\n")) {
-            return Optional.of(
-                    ProbeOutput.unexpected("Redis returned PONG, but ROLE failed: " + ProbeOutput.quoteExcerpt(received)));
+            return Optional.of(ProbeOutput.unexpected(
+                    "Redis returned PONG, but ROLE failed: " + ProbeOutput.quoteExcerpt(received)));
         }
         Matcher matcher = ROLE.matcher(received);
         if (!matcher.matches()) {

@@ -2,8 +2,8 @@ package dev.holdfast.health.probe;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.HealthCheck;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.network.Endpoint;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;

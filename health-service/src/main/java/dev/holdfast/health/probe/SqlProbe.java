@@ -2,9 +2,9 @@ package dev.holdfast.health.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.PostgresCheck;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.check.PostgresCheck;
+import dev.holdfast.model.id.NodeId;
 import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -165,7 +165,9 @@ final class SqlProbe implements ProtocolProbe {
         try (ResultSet row = statement.executeQuery(check.query().get())) {
             Optional<String> returned = row.next() ? Optional.ofNullable(row.getString(1)) : Optional.empty();
             String detail = "%s; its query returned %s"
-                    .formatted(state.detail(), returned.map(ProbeOutput::quoteExcerpt).orElse("nothing"));
+                    .formatted(
+                            state.detail(),
+                            returned.map(ProbeOutput::quoteExcerpt).orElse("nothing"));
             return check.expected()
                     .filter(expected -> !returned.equals(Optional.of(expected)))
                     .map(expected -> ProbeOutput.unexpected(detail + ", not " + ProbeOutput.quoteExcerpt(expected)))

@@ -2,7 +2,7 @@ package dev.holdfast.health.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.model.topology.TcpCheck;
+import dev.holdfast.model.check.TcpCheck;
 import java.util.Optional;
 import reactor.core.publisher.Mono;
 import reactor.netty.Connection;

@@ -2,8 +2,8 @@ package dev.holdfast.health.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.NodeTls;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.traffic.NodeTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;
@@ -56,8 +56,8 @@ final class TlsClients<C> {
         this.clientFactory = clientFactory;
         this.spec = spec;
         this.trusted = buildContext(spec.get());
-        this.insecure =
-                buildContext(spec.get().configure(context -> context.trustManager(InsecureTrustManagerFactory.INSTANCE)));
+        this.insecure = buildContext(
+                spec.get().configure(context -> context.trustManager(InsecureTrustManagerFactory.INSTANCE)));
         this.verifying = newClient(trusted, true, Optional.empty());
         this.unverifying = newClient(insecure, false, Optional.empty());
     }

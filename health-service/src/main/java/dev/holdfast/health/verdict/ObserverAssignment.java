@@ -2,7 +2,7 @@ package dev.holdfast.health.verdict;
 
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.holdfast.health.verdict;
 
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import java.time.Instant;
 import java.util.Optional;
 

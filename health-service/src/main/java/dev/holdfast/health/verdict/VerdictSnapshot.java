@@ -3,7 +3,7 @@ package dev.holdfast.health.verdict;
 import dev.holdfast.model.health.NodeHealth;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

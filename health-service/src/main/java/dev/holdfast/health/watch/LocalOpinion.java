@@ -2,8 +2,8 @@ package dev.holdfast.health.watch;
 
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Opinion;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import java.time.Instant;
 import java.util.List;
 

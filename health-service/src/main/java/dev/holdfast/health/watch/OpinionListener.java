@@ -1,6 +1,6 @@
 package dev.holdfast.health.watch;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.util.Set;
 
 /** Receives changes of this observer's opinions. Called on the check loop's thread, so it must not block. */

@@ -3,12 +3,12 @@ package dev.holdfast.health.dependency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.HealthCheck;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

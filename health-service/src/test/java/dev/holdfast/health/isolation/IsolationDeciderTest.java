@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.health.isolation.IsolationDecision.Connected;
 import dev.holdfast.health.isolation.IsolationDecision.Isolated;
 import dev.holdfast.health.isolation.IsolationDecision.Undecided;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

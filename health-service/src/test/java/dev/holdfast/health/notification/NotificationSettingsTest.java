@@ -3,7 +3,7 @@ package dev.holdfast.health.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.notification.NotificationSettings.Webhook;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.health.observer.SimulatedWorld.NodeBehavior;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.ProbeOutcome;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

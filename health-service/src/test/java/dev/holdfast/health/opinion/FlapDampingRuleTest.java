@@ -2,10 +2,10 @@ package dev.holdfast.health.opinion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.check.FlapDamping;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.topology.FlapDamping;
-import dev.holdfast.model.topology.HealthCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.holdfast.health.opinion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.Opinion;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.topology.HealthCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

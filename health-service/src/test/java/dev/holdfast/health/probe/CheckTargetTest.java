@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.model.StoreFixtures;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.HealthCheck;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

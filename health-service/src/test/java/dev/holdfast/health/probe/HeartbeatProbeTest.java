@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.health.probe.HeartbeatProbe.Arrival;
 import dev.holdfast.health.probe.HeartbeatProbe.Snapshot;
 import dev.holdfast.model.health.ProbeOutcome;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.check.CheckType;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.topology.CheckType;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.platform.store.postgres.PostgresForTests;
 import dev.holdfast.platform.store.postgres.PostgresServer;
 import java.io.IOException;

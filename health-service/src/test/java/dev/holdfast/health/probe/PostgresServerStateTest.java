@@ -2,7 +2,7 @@ package dev.holdfast.health.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.topology.PostgresCheck;
+import dev.holdfast.model.check.PostgresCheck;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -3,12 +3,12 @@ package dev.holdfast.health.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.health.opinion.CheckSample;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.ProbeOutcome;
 import dev.holdfast.model.health.ProbeResult;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;

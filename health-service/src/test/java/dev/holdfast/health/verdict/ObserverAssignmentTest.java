@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

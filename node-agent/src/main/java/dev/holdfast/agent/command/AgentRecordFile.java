@@ -2,8 +2,8 @@ package dev.holdfast.agent.command;
 
 import dev.holdfast.agent.disk.DurableFile;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

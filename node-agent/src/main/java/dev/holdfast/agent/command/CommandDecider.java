@@ -8,8 +8,8 @@ import dev.holdfast.api.agent.CommandOutcome;
 import dev.holdfast.api.agent.CommandResponse;
 import dev.holdfast.api.agent.PostgresRole;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 
 /** Decides which commands are executed, and how they change the agent record. */

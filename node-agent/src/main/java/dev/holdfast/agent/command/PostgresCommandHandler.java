@@ -1,16 +1,16 @@
 package dev.holdfast.agent.command;
 
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.postgres.PostgresEngine;
-import dev.holdfast.agent.postgres.PostgresEngine.ActionResult;
+import dev.holdfast.agent.postgres.ActionResult;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.agent.postgres.ServerObservation;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.api.agent.AgentCommand;
 import dev.holdfast.api.agent.CommandAction;
 import dev.holdfast.api.agent.PostgresRole;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

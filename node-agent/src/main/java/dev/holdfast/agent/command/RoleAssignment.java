@@ -1,9 +1,9 @@
 package dev.holdfast.agent.command;
 
 import dev.holdfast.api.agent.PostgresRole;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 
 /**

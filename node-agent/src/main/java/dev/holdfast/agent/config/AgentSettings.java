@@ -3,8 +3,8 @@ package dev.holdfast.agent.config;
 import dev.holdfast.agent.postgres.EngineSettings;
 import dev.holdfast.agent.postgres.ReplicationTls;
 import dev.holdfast.agent.supervision.SupervisorTimings;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -127,7 +127,7 @@ public record AgentSettings(
      *     effect when the agent next starts PostgreSQL or changes its role
      * @param username a superuser, the same on all nodes; must already exist in an adopted cluster
      * @param password the password of the superuser
-     * @param sslMode the {@code sslmode} of connections to other nodes: {@code disable}, {@code prefer},
+     * @param sslMode the libpq SSL mode of connections to other nodes: {@code disable}, {@code prefer},
      *     {@code require}, {@code verify-ca} or {@code verify-full}. The last three also write {@code hostssl} records
      * @param sslRootCert path of the CA certificates for {@code verify-ca} and {@code verify-full}, readable by the
      *     agent and by PostgreSQL

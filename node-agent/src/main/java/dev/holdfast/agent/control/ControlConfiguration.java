@@ -3,7 +3,7 @@ package dev.holdfast.agent.control;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.command.CommandFailures;
 import dev.holdfast.agent.lease.PrimaryLease;
-import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;
 import dev.holdfast.agent.supervision.StorageProbe;

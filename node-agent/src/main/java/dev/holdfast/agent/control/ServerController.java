@@ -2,15 +2,15 @@ package dev.holdfast.agent.control;
 
 import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import dev.holdfast.api.agent.CheckRequest;
 import dev.holdfast.api.agent.CheckResponse;
 import dev.holdfast.api.agent.ReloadRequest;
 import dev.holdfast.api.agent.ReloadResponse;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;

@@ -6,7 +6,7 @@ import dev.holdfast.agent.process.OutputFile;
 import dev.holdfast.agent.process.ProcessGroup;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.holdfast.agent.instance;
 import dev.holdfast.agent.process.SystemdScope;
 import dev.holdfast.agent.process.UnprivilegedUser;
 import dev.holdfast.api.host.InstanceSpec;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -7,7 +7,7 @@ import dev.holdfast.api.host.InstanceReport.State;
 import dev.holdfast.api.host.InstanceSpec;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.holdfast.agent.postgres;
 
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * @param systemIdentifier an unsigned number, as text
  * @param checkpoint the start of the last checkpoint record
  */
-record ControlFile(String systemIdentifier, State state, Lsn checkpoint, long timeline) {
+public record ControlFile(String systemIdentifier, State state, Lsn checkpoint, long timeline) {
 
     private static final int STATE_OFFSET = 16;
 
@@ -25,7 +25,7 @@ record ControlFile(String systemIdentifier, State state, Lsn checkpoint, long ti
     private static final int LENGTH = 52;
 
     /** The database state, in the order of PostgreSQL's numeric values. */
-    enum State {
+    public enum State {
         STARTING,
         SHUT_DOWN,
         SHUT_DOWN_IN_RECOVERY,
@@ -35,17 +35,17 @@ record ControlFile(String systemIdentifier, State state, Lsn checkpoint, long ti
         IN_PRODUCTION;
 
         /** Returns whether the shutdown checkpoint is written, after which a stopping server changes nothing. */
-        boolean isShutDown() {
+        public boolean isShutDown() {
             return this == SHUT_DOWN || this == SHUT_DOWN_IN_RECOVERY;
         }
 
         /** Returns whether the server was a standby, or was becoming one, when it stopped. */
-        boolean wasStandby() {
+        public boolean wasStandby() {
             return this == SHUT_DOWN_IN_RECOVERY || this == IN_ARCHIVE_RECOVERY;
         }
     }
 
-    static ControlFile read(Path dataDirectory) throws PostgresException {
+    public static ControlFile read(Path dataDirectory) throws PostgresException {
         Path file = dataDirectory.resolve("global").resolve("pg_control");
         try {
             return parse(Files.readAllBytes(file));

@@ -1,6 +1,6 @@
 package dev.holdfast.agent.postgres;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,7 @@ public record EngineSettings(
     public record Timeouts(
             Duration call, Duration start, Duration stop, Duration stream, Duration copy, Duration promote) {}
 
-    Path configurationDirectory() {
+    public Path configurationDirectory() {
         return configuration.orElse(data);
     }
 }

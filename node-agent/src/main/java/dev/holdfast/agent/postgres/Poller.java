@@ -39,23 +39,23 @@ public final class Poller {
     }
 
     /** Returns the time on the monotonic clock, in nanoseconds. */
-    long now() {
+    public long now() {
         return nanoClock.getAsLong();
     }
 
     /** Sleeps for the duration, unless the thread is interrupted. */
-    void sleep(Duration duration) throws InterruptedException {
+    public void sleep(Duration duration) throws InterruptedException {
         sleeper.sleep(duration);
     }
 
     /** Returns whether the condition was met before the timeout. An interrupt ends the wait. */
-    boolean pollUntil(Duration timeout, Condition condition) throws PostgresException, InterruptedException {
+    public boolean pollUntil(Duration timeout, Condition condition) throws PostgresException, InterruptedException {
         return find(timeout, () -> condition.isMet() ? Optional.of(true) : Optional.empty())
                 .isPresent();
     }
 
     /** Returns the first result of the search, or empty after the timeout. An interrupt ends the wait. */
-    <T> Optional<T> find(Duration timeout, Search<T> search) throws PostgresException, InterruptedException {
+    public <T> Optional<T> find(Duration timeout, Search<T> search) throws PostgresException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException("canceled");
         }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs the binaries of one PostgreSQL version. Only {@code postgres} and {@code initdb} are required. */
-final class PostgresBinaries {
+public final class PostgresBinaries {
 
     /** The locations that Debian and Red Hat use, with one directory per version. */
     private static final List<Path> STANDARD_LOCATIONS = List.of(Path.of("/usr/lib/postgresql"), Path.of("/usr"));
@@ -50,13 +50,13 @@ final class PostgresBinaries {
      *
      * @param user the user that runs the binaries
      */
-    PostgresBinaries(Path binDir, UnprivilegedUser user) {
+    public PostgresBinaries(Path binDir, UnprivilegedUser user) {
         this.binDir = binDir;
         this.user = user;
     }
 
     /** Creates an empty directory that belongs to the user that runs the binaries. */
-    void createDirectory(Path path) throws PostgresException {
+    public void createDirectory(Path path) throws PostgresException {
         try {
             user.createDirectory(path);
         } catch (IOException e) {
@@ -65,7 +65,7 @@ final class PostgresBinaries {
     }
 
     /** Returns the bin directory of the newest version in the standard locations, or empty if there is none. */
-    static Optional<Path> findNewestBinDir() throws IOException {
+    public static Optional<Path> findNewestBinDir() throws IOException {
         NavigableMap<Integer, Path> found = new TreeMap<>();
         for (Path location : STANDARD_LOCATIONS) {
             if (Files.isDirectory(location)) {
@@ -80,18 +80,18 @@ final class PostgresBinaries {
     }
 
     /** Returns a builder without the agent's own settings and secrets, and without libpq defaults that would redirect a connection. */
-    static ProcessBuilder processBuilder(List<String> command) {
+    public static ProcessBuilder processBuilder(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(AGENT_VARIABLES.asMatchPredicate());
         return builder;
     }
 
-    boolean has(String program) {
+    public boolean has(String program) {
         return Files.isExecutable(binDir.resolve(program));
     }
 
     /** Returns the full command that runs the program as an unprivileged user. */
-    List<String> commandLine(String program, List<String> arguments) throws PostgresException {
+    public List<String> commandLine(String program, List<String> arguments) throws PostgresException {
         List<String> command = new ArrayList<>(List.of(binDir.resolve(program).toString()));
         command.addAll(arguments);
         return withUserPrefix(command);
@@ -101,7 +101,7 @@ final class PostgresBinaries {
      * Returns the major version. Fails for an unsupported one, because the agent reads files whose format may differ
      * there.
      */
-    int majorVersion() throws PostgresException, InterruptedException {
+    public int majorVersion() throws PostgresException, InterruptedException {
         Matcher matcher = VERSION.matcher(run("postgres", List.of("--version"), Map.of(), VERSION_TIMEOUT));
         if (!matcher.find()) {
             throw new PostgresException("Cannot determine the version of " + binDir.resolve("postgres"));
@@ -115,13 +115,13 @@ final class PostgresBinaries {
     }
 
     /** Runs a program to completion and returns its output. On failure, the exception includes the output. */
-    String run(String program, List<String> arguments, Map<String, String> environment, Duration timeout)
+    public String run(String program, List<String> arguments, Map<String, String> environment, Duration timeout)
             throws PostgresException, InterruptedException {
         return run(commandLine(program, arguments), environment, Optional.empty(), timeout);
     }
 
     /** Runs a program that may reject its arguments. Returns its output if it did, or empty on success. */
-    Optional<String> runForError(String program, List<String> arguments, Duration timeout)
+    public Optional<String> runForError(String program, List<String> arguments, Duration timeout)
             throws PostgresException, InterruptedException {
         List<String> command = commandLine(program, arguments);
         ProcessResult result = execute(command, Map.of(), Optional.empty(), timeout);
@@ -132,12 +132,13 @@ final class PostgresBinaries {
     }
 
     /** Runs a system command in the same way and as the same user. */
-    String runSystemCommand(List<String> command, Duration timeout) throws PostgresException, InterruptedException {
+    public String runSystemCommand(List<String> command, Duration timeout)
+            throws PostgresException, InterruptedException {
         return run(withUserPrefix(command), Map.of(), Optional.empty(), timeout);
     }
 
     /** Like {@link #runSystemCommand}, in the given working directory. */
-    String runIn(Path directory, List<String> command, Duration timeout)
+    public String runIn(Path directory, List<String> command, Duration timeout)
             throws PostgresException, InterruptedException {
         return run(withUserPrefix(command), Map.of(), Optional.of(directory), timeout);
     }

@@ -13,12 +13,12 @@ public record ReplicationTls(String mode, Optional<String> rootCertificate) {
     public static final ReplicationTls DEFAULT = new ReplicationTls("prefer", Optional.empty());
 
     /** Returns whether unencrypted connections are rejected. */
-    boolean isRequired() {
+    public boolean isRequired() {
         return mode.equals("require") || mode.startsWith("verify-");
     }
 
     /** Returns options to append to a connection string, each with a leading space. */
-    String libpqOptions() {
+    public String libpqOptions() {
         return " sslmode=" + mode
                 + rootCertificate
                         .map(path -> " sslrootcert=" + LibpqQuoting.quote(path))

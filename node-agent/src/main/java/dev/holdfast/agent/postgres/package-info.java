@@ -1,4 +1,4 @@
-/** Operates the node's PostgreSQL server: initializes, clones, starts, stops, promotes, rewinds and queries it. */
+/** Settings, executables and errors that all parts of the PostgreSQL integration share. */
 @NullMarked
 package dev.holdfast.agent.postgres;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.agent.probe;
 
 import dev.holdfast.agent.command.CommandExecutor;
-import dev.holdfast.agent.postgres.PostgresEngine;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import java.util.function.LongSupplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

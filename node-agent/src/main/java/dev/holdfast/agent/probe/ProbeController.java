@@ -4,7 +4,7 @@ import dev.holdfast.agent.command.AgentRecord;
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.lease.PrimaryLease;
 import dev.holdfast.agent.postgres.Poller;
-import dev.holdfast.agent.postgres.ServerObservation;
+import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.agent.supervision.NodeStatus;
 import dev.holdfast.agent.supervision.PauseDetector;
 import dev.holdfast.agent.supervision.PostgresSupervisor;

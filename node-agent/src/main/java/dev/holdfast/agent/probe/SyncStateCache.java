@@ -2,9 +2,9 @@ package dev.holdfast.agent.probe;
 
 import dev.holdfast.agent.command.CommandExecutor;
 import dev.holdfast.agent.command.RoleAssignment;
-import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.postgres.PostgresException;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
+import dev.holdfast.model.network.Endpoint;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package dev.holdfast.agent.supervision;
 
 import dev.holdfast.agent.isolation.StandbyReplies;
-import dev.holdfast.agent.postgres.ServerObservation;
+import dev.holdfast.agent.postgres.process.ServerObservation;
 import dev.holdfast.api.agent.PostgresState;
 import java.util.Optional;
 

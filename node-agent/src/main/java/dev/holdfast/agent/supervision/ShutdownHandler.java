@@ -1,7 +1,7 @@
 package dev.holdfast.agent.supervision;
 
-import dev.holdfast.agent.postgres.PostgresEngine;
 import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.engine.PostgresEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.agent.supervision;
 
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.agent.supervision.ShutdownSwitchover.PrimaryStatus;
 import dev.holdfast.agent.supervision.ShutdownSwitchover.Request;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.holdfast.agent.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.postgres.Lsn;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

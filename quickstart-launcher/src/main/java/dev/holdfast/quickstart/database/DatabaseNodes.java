@@ -1,9 +1,9 @@
 package dev.holdfast.quickstart.database;
 
-import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.port.Ports;
+import dev.holdfast.quickstart.region.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,8 +18,6 @@ public final class DatabaseNodes {
     public static final String USER = "holdfast";
 
     private DatabaseNodes() {}
-
-
 
     public static List<String> names() {
         List<String> names = new ArrayList<>();

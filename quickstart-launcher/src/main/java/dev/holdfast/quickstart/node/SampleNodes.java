@@ -2,9 +2,9 @@ package dev.holdfast.quickstart.node;
 
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.port.Ports;
+import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ReadinessProbe;
-import dev.holdfast.quickstart.service.Jvm;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;

@@ -129,7 +129,8 @@ public final class RestartHookServer implements AutoCloseable {
             } else if (exchange.getRequestMethod().equals("POST")
                     && region.matches()
                     && layout.regionNames().contains(region.group("name"))) {
-                performAction(exchange, region.group("name"), region.group("action").equals("kill"));
+                performAction(
+                        exchange, region.group("name"), region.group("action").equals("kill"));
             } else if (!exchange.getRequestMethod().equals("POST") || !path.matches()) {
                 send(exchange, 404, "POST /nodes/NAME/restart, /processes/NAME/stop or /processes/NAME/start");
             } else if (!supervisor.names().contains(path.group("name"))) {
@@ -142,7 +143,8 @@ public final class RestartHookServer implements AutoCloseable {
         }
     }
 
-    private void performAction(HttpExchange exchange, String name, String action, Optional<String> key) throws IOException {
+    private void performAction(HttpExchange exchange, String name, String action, Optional<String> key)
+            throws IOException {
         lock.lock();
         try {
             if (key.isPresent() && key.equals(Optional.ofNullable(lastIdempotencyKeys.get(name)))) {

@@ -4,6 +4,7 @@ import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Digest;
 import dev.holdfast.quickstart.data.FileTree;
 import dev.holdfast.quickstart.data.OwnerOnlyFile;
+import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.ProcessSupervisor;

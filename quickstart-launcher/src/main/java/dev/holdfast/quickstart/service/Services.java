@@ -4,6 +4,7 @@ import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.database.DatabaseNodes;
 import dev.holdfast.quickstart.port.Ports;
+import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ReadinessProbe;
 import dev.holdfast.quickstart.region.Layout;
@@ -86,8 +87,6 @@ public final class Services {
         this.caches = caches;
         this.postgresBinDir = postgresBinDir;
     }
-
-
 
     /** Returns the JVM options of a service. */
     public static List<String> jvmOptions(String service) {
@@ -180,7 +179,8 @@ public final class Services {
         List<Launch> launches = new ArrayList<>();
         launches.add(controlServiceLaunch(REGION, REGION, ports.region(), Map.of()));
         for (int observer = 1; observer <= layout.observerCount(); observer++) {
-            launches.add(controlServiceLaunch(Layout.healthProcess(observer), HEALTH, ports.health(observer), observerProperties(observer)));
+            launches.add(controlServiceLaunch(
+                    Layout.healthProcess(observer), HEALTH, ports.health(observer), observerProperties(observer)));
         }
         launches.add(controlServiceLaunch(FAILOVER, FAILOVER, ports.failover(), Map.of()));
         launches.add(gatewayLaunch());
@@ -206,7 +206,8 @@ public final class Services {
                 layout.observerCount());
     }
 
-    private static Launch controlServiceLaunch(String process, String service, int port, Map<String, Object> overrides) {
+    private static Launch controlServiceLaunch(
+            String process, String service, int port, Map<String, Object> overrides) {
         Map<String, Object> settings = new HashMap<>(overrides);
         settings.put("server.port", port);
         return new Launch(process, service, port, port, settings);
@@ -237,7 +238,8 @@ public final class Services {
                 // The global gateway already uses the listener ports on 127.0.0.1.
                 "holdfast.gateway.tcp.address",
                 "127.0.0." + (number + 1));
-        return gatewayLaunch(Layout.gatewayName(region), ports.regionalGateway(number), ports.regionalControl(number), locality);
+        return gatewayLaunch(
+                Layout.gatewayName(region), ports.regionalGateway(number), ports.regionalControl(number), locality);
     }
 
     private Launch gatewayLaunch(String process, int port, int controlPort, Map<String, Object> overrides)

@@ -2,13 +2,13 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
-import dev.holdfast.model.topology.Balancing;
-import dev.holdfast.model.topology.BalancingPolicy;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.RegionPolicy;
-import dev.holdfast.model.topology.RegionPreference;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.BalancingPolicy;
+import dev.holdfast.model.traffic.RegionPolicy;
+import dev.holdfast.model.traffic.RegionPreference;
+import dev.holdfast.model.traffic.Route;
 import java.util.Collection;
 import java.util.List;
 

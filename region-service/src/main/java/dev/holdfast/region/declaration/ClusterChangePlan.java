@@ -2,11 +2,11 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.Route;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

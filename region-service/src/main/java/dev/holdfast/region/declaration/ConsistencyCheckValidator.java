@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.VisibleText;
-import dev.holdfast.model.replication.ConsistencyCheck;
+import dev.holdfast.model.policy.ConsistencyCheck;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import java.util.List;
 
 /** Validates {@code check.dependsOn}: the referenced clusters must exist and must not form a cycle. */

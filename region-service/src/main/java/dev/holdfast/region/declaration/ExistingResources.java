@@ -1,16 +1,16 @@
 package dev.holdfast.region.declaration;
 
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterDependencies;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.Route;
-import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.model.traffic.Route;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

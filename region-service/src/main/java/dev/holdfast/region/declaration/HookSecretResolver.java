@@ -1,10 +1,10 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.RestartHook;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,8 +64,8 @@ public final class HookSecretResolver {
     public static Optional<WebhookSettings> resolveWebhookSecrets(
             Optional<WebhookSettings> declared, Optional<ClusterSettings> stored, Violations violations) {
         Optional<WebhookSettings> before = stored.flatMap(ClusterSettings::webhook);
-        return declared.map(settings -> settings.with(
-                        resolve("webhook.hooks", settings.hooks(), before.map(WebhookSettings::toFailoverPolicy), violations)))
+        return declared.map(settings -> settings.with(resolve(
+                        "webhook.hooks", settings.hooks(), before.map(WebhookSettings::toFailoverPolicy), violations)))
                 .map(settings -> resolveSharedSecret(settings, before, violations));
     }
 

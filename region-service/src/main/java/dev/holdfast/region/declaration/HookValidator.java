@@ -1,7 +1,7 @@
 package dev.holdfast.region.declaration;
 
-import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverPolicy;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.policy.FailoverPolicy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.model.topology.Limits;
-import dev.holdfast.model.topology.Priority;
-import dev.holdfast.model.topology.RateLimit;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Limits;
+import dev.holdfast.model.traffic.Priority;
+import dev.holdfast.model.traffic.RateLimit;
+import dev.holdfast.model.traffic.Route;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,12 +2,12 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.NodeDeclaration;
 import dev.holdfast.api.problem.ProblemCode;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
 import java.net.Inet6Address;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,10 +2,10 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.RegionDeclaration;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
-import dev.holdfast.region.model.deployment.Host;
+import dev.holdfast.region.deployment.model.Host;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

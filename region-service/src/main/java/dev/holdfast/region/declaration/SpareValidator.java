@@ -2,8 +2,8 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.SpareSettings;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeProtocol;
-import dev.holdfast.model.topology.NodeTls;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

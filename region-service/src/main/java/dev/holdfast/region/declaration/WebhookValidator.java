@@ -2,9 +2,9 @@ package dev.holdfast.region.declaration;
 
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.NodeDeclaration;
-import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.replication.WebhookSettings;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.WebhookSettings;
 import java.time.Duration;
 import java.util.Objects;
 

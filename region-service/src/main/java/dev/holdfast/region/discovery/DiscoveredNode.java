@@ -1,8 +1,8 @@
 package dev.holdfast.region.discovery;
 
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.region.kubernetes.KubernetesLabels;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;

@@ -3,7 +3,7 @@ package dev.holdfast.region.discovery;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
-import dev.holdfast.region.kubernetes.KubernetesSettings;
+import dev.holdfast.region.deployment.kubernetes.KubernetesSettings;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

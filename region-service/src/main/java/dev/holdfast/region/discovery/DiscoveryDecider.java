@@ -1,14 +1,14 @@
 package dev.holdfast.region.discovery;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.FailoverTraits;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.region.kubernetes.KubernetesLabels;
+import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.holdfast.region.discovery;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.kubernetes.KubernetesLabels;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.deployment.kubernetes.KubernetesLabels;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;

@@ -1,13 +1,13 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.api.PrimariesApi;
-import dev.holdfast.api.RegionTrafficApi;
 import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.api.replication.PrimariesApi;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
 import dev.holdfast.discovery.ServiceId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.ClusterStateReplica;
@@ -44,7 +44,8 @@ class EvacuationConfiguration {
             RestClient.Builder builder, ServiceDirectory services, AccessSettings access, ExecutorService regionCalls) {
         HttpClients clients = new HttpClients(builder, CONNECT_TIMEOUT, access.serviceToken());
         return new RegionTrafficPoller(
-                clients.clientsByAddress(RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT),
+                clients.clientsByAddress(
+                        RegionTrafficApi.class, services.addresses(ServiceId.GATEWAYS), RESPONSE_TIMEOUT),
                 services.isConfigured(ServiceId.GATEWAYS),
                 regionCalls,
                 System::nanoTime);

@@ -1,14 +1,14 @@
 package dev.holdfast.region.evacuation;
 
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;
@@ -16,13 +16,13 @@ import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
-import dev.holdfast.region.evacuation.plan.EvacuationDecider;
-import dev.holdfast.region.evacuation.plan.EvacuationSnapshot;
-import dev.holdfast.region.evacuation.plan.ImpactEstimator;
-import dev.holdfast.region.evacuation.plan.RegionHealth;
+import dev.holdfast.region.evacuation.decision.EvacuationDecider;
+import dev.holdfast.region.evacuation.decision.EvacuationSnapshot;
+import dev.holdfast.region.evacuation.decision.ImpactEstimator;
+import dev.holdfast.region.evacuation.decision.RegionHealth;
+import dev.holdfast.region.evacuation.model.Evacuation;
+import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import dev.holdfast.region.load.RegionLoads;
-import dev.holdfast.region.model.evacuation.Evacuation;
-import dev.holdfast.region.model.evacuation.EvacuationImpact;
 import dev.holdfast.region.safety.ControlSetting;
 import dev.holdfast.region.store.RegionResources;
 import dev.holdfast.region.topology.RoutingControlService;
@@ -93,7 +93,8 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         this.monitor = monitor;
         this.switchovers = switchovers;
         this.settings = settings;
-        this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval()), this);
+        this.controller =
+                runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, settings.interval()), this);
     }
 
     Controller<RegionId> controller() {
@@ -262,7 +263,8 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
         EvacuationSnapshot snapshot = snapshot(running, observed);
         EvacuationDecider.Decision decision = EvacuationDecider.decide(snapshot);
         if (!decision.next().equals(running)) {
-            context.changeStore(change -> isStored(change, running) ? persistDecision(change, running, decision) : running);
+            context.changeStore(
+                    change -> isStored(change, running) ? persistDecision(change, running, decision) : running);
         }
         decision.switchovers().stream()
                 .filter(cluster -> isSteady(cluster, observed.state()))
@@ -289,8 +291,8 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 observed.loads(),
                 monitor.unreadyApplications(running, observed.state()),
                 ImpactEstimator.primariesIn(region, observed.state()).stream()
-                        .filter(cluster ->
-                                !switchoverCandidates(cluster, region, observed.state()).isEmpty())
+                        .filter(cluster -> !switchoverCandidates(cluster, region, observed.state())
+                                .isEmpty())
                         .toList());
     }
 
@@ -311,6 +313,8 @@ final class EvacuationReconciler implements Reconciler<RegionId> {
                 .flatMap(control -> RoutingControlService.set(change, running.region(), control, ACTOR, next.status()));
         Evacuation result =
                 blocker.map(reason -> running.withStatus("blocked: " + reason)).orElse(next);
-        return result.equals(running) ? running : EvacuationService.saveAndJournal(change, result, ACTOR, result.status());
+        return result.equals(running)
+                ? running
+                : EvacuationService.saveAndJournal(change, result, ACTOR, result.status());
     }
 }

@@ -1,11 +1,11 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.model.evacuation.Evacuation;
-import dev.holdfast.region.model.evacuation.EvacuationId;
-import dev.holdfast.region.model.evacuation.EvacuationImpact;
-import dev.holdfast.region.model.evacuation.EvacuationPlan;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.region.evacuation.model.Evacuation;
+import dev.holdfast.region.evacuation.model.EvacuationId;
+import dev.holdfast.region.evacuation.model.EvacuationImpact;
+import dev.holdfast.region.evacuation.model.EvacuationPlan;
 import java.time.Instant;
 import java.util.Optional;
 

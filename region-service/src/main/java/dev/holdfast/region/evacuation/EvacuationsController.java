@@ -6,15 +6,15 @@ import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
 import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.Page;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.web.WriteRequest;
 import dev.holdfast.platform.write.WriteExecutor;
-import dev.holdfast.region.evacuation.plan.EvacuationAction;
-import dev.holdfast.region.evacuation.plan.ImpactEstimator;
-import dev.holdfast.region.evacuation.plan.RegionHealth;
-import dev.holdfast.region.model.evacuation.Evacuation;
-import dev.holdfast.region.model.evacuation.EvacuationId;
+import dev.holdfast.region.evacuation.decision.EvacuationAction;
+import dev.holdfast.region.evacuation.decision.ImpactEstimator;
+import dev.holdfast.region.evacuation.decision.RegionHealth;
+import dev.holdfast.region.evacuation.model.Evacuation;
+import dev.holdfast.region.evacuation.model.EvacuationId;
 import dev.holdfast.region.request.DeploymentActionRequest;
 import dev.holdfast.region.request.Pagination;
 import dev.holdfast.region.request.ResourceResponses;
@@ -70,8 +70,8 @@ class EvacuationsController {
             description = "Includes the estimated impact of losing the region.")
     RegionHealthView health(@PathVariable RegionId region) {
         RegionMonitor.Observation observed = monitor.observe();
-        RegionHealth health =
-                Optional.ofNullable(observed.health().get(region)).orElseThrow(() -> RegionService.notFoundProblem(region));
+        RegionHealth health = Optional.ofNullable(observed.health().get(region))
+                .orElseThrow(() -> RegionService.notFoundProblem(region));
         ControlSetting control = observed.controlSetting(region);
         return new RegionHealthView(
                 region,

@@ -1,9 +1,9 @@
 package dev.holdfast.region.evacuation;
 
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.ControlState;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.model.evacuation.EvacuationId;
-import dev.holdfast.region.model.evacuation.EvacuationImpact;
+import dev.holdfast.region.evacuation.model.EvacuationId;
+import dev.holdfast.region.evacuation.model.EvacuationImpact;
 import java.util.Optional;
 
 /**

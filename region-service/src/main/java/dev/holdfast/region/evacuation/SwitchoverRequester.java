@@ -1,15 +1,15 @@
 package dev.holdfast.region.evacuation;
 
-import dev.holdfast.api.PrimariesApi;
+import dev.holdfast.api.replication.PrimariesApi;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.holdfast.region.journal;
 
 import dev.holdfast.api.JournalEventView;
 import dev.holdfast.api.Page;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;

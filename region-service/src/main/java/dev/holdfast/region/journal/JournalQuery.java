@@ -2,11 +2,11 @@ package dev.holdfast.region.journal;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import io.swagger.v3.oas.annotations.Parameter;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.journal;
 
 import dev.holdfast.api.JournalEventView;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import dev.holdfast.platform.store.StoreUnavailableException;

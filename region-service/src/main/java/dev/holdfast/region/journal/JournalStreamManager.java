@@ -2,8 +2,8 @@ package dev.holdfast.region.journal;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateView;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.load;
 
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.RegionPreference;
+import dev.holdfast.model.traffic.RegionPreference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.holdfast.region.load;
 
-import dev.holdfast.api.GatewayTrafficView;
 import dev.holdfast.api.RegionMatrixView;
-import dev.holdfast.api.RegionTrafficApi;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.RegionTrafficApi;
 import dev.holdfast.client.CallFailures;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

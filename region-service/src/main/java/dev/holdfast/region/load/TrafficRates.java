@@ -1,7 +1,7 @@
 package dev.holdfast.region.load;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import java.util.Map;
 
 /**

@@ -1,8 +1,8 @@
 package dev.holdfast.region.load;
 
-import dev.holdfast.api.GatewayTrafficView;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.holdfast.region.matrix;
 
 import dev.holdfast.api.RegionMatrixView;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import io.micrometer.core.instrument.MeterRegistry;

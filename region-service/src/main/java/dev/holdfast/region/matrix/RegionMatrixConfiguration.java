@@ -1,7 +1,7 @@
 package dev.holdfast.region.matrix;
 
-import dev.holdfast.api.ReplicationApi;
 import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.replication.ReplicationApi;
 import dev.holdfast.client.HttpClients;
 import dev.holdfast.discovery.ServiceDirectory;
 import dev.holdfast.discovery.ServiceId;
@@ -37,6 +37,7 @@ class RegionMatrixConfiguration {
                 store,
                 replica::state,
                 traffic,
-                clients.replicatedClient(ReplicationApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT));
+                clients.replicatedClient(
+                        ReplicationApi.class, services.addresses(ServiceId.FAILOVER), RESPONSE_TIMEOUT));
     }
 }

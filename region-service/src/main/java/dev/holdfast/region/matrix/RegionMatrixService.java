@@ -1,19 +1,19 @@
 package dev.holdfast.region.matrix;
 
 import dev.holdfast.api.RegionMatrixView;
-import dev.holdfast.api.ReplicationApi;
-import dev.holdfast.api.ReplicationView;
+import dev.holdfast.api.replication.ReplicationApi;
+import dev.holdfast.api.replication.ReplicationView;
 import dev.holdfast.client.CallFailures;
 import dev.holdfast.client.ServiceReplicas;
 import dev.holdfast.model.health.NodeOpinion;
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.Opinion;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.region.load.RegionTrafficPoller;
 import java.util.Comparator;

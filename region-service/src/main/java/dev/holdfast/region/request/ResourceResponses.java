@@ -1,7 +1,7 @@
 package dev.holdfast.region.request;
 
 import dev.holdfast.api.VersionTag;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
 import org.springframework.http.HttpHeaders;

@@ -1,10 +1,10 @@
 package dev.holdfast.region.safety;
 
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.RegionId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.holdfast.region.safety;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.topology.RegionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

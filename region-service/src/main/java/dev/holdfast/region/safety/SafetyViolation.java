@@ -1,7 +1,7 @@
 package dev.holdfast.region.safety;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.routing.RoutingControlId;
-import dev.holdfast.model.topology.ClusterId;
 import java.util.List;
 
 /** A reason why a routing control change is unsafe. */

@@ -1,19 +1,19 @@
 package dev.holdfast.region.synchronization;
 
+import dev.holdfast.model.check.CheckType;
+import dev.holdfast.model.check.HealthCheck;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.hook.SynchronizationHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.CheckType;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodePhase;
-import dev.holdfast.model.topology.NodeProtocol;
-import dev.holdfast.model.topology.NodeTls;
-import dev.holdfast.model.topology.SynchronizationHook;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

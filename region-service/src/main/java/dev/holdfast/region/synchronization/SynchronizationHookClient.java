@@ -1,7 +1,7 @@
 package dev.holdfast.region.synchronization;
 
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeTls;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.traffic.NodeTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -55,8 +55,8 @@ final class SynchronizationHookClient implements AutoCloseable {
                     .timeout(hook.timeout())
                     .header("User-Agent", "holdfast-synchronization")
                     .build();
-            HttpResponse<InputStream> response =
-                    clientFor(hook.tls().orElse(NodeTls.DEFAULT)).send(request, HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = clientFor(hook.tls().orElse(NodeTls.DEFAULT))
+                    .send(request, HttpResponse.BodyHandlers.ofInputStream());
             // Closing the stream early discards a body that can be long or endless.
             response.body().close();
             return new Result(response.statusCode() == OK, response.statusCode() + " from GET " + hook.uri());

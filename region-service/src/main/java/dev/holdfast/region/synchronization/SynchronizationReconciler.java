@@ -1,7 +1,7 @@
 package dev.holdfast.region.synchronization;
 
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.platform.reconciler.Controller;
 import dev.holdfast.platform.reconciler.ControllerOptions;
 import dev.holdfast.platform.reconciler.ReconcileContext;

@@ -7,15 +7,15 @@ import dev.holdfast.api.RoutingControlsRequest;
 import dev.holdfast.api.RoutingControlsRequest.ControlUpdate;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;
@@ -136,7 +136,10 @@ public final class RoutingControlService {
         return ResponseEntity.ok()
                 .eTag(VersionTag.of(latestVersion(change)))
                 .body(new Page<>(
-                        desired.keySet().stream().map(id -> readView(change, id)).toList(), Optional.empty()));
+                        desired.keySet().stream()
+                                .map(id -> readView(change, id))
+                                .toList(),
+                        Optional.empty()));
     }
 
     /** Adds a violation if the region or cluster of the control does not exist. */
@@ -277,7 +280,8 @@ public final class RoutingControlService {
                 clusters);
     }
 
-    private static void saveAndJournal(StateChange change, RoutingControlId id, DesiredControl desired, ChangeContext context) {
+    private static void saveAndJournal(
+            StateChange change, RoutingControlId id, DesiredControl desired, ChangeContext context) {
         String message = context.actor() + " set routing control " + id + " to " + desired.state()
                 + desired.share()
                         .map(percent -> " with " + percent + "% of its traffic")

@@ -2,9 +2,9 @@ package dev.holdfast.region.topology;
 
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.StateChange;
@@ -43,8 +43,8 @@ final class SafetyRuleService {
 
     /** Returns the built-in rule and all user-defined rules, sorted by ID. */
     static List<SafetyRuleView> list(StateView view) {
-        SafetyRule builtIn =
-                SafetyRule.atLeastOneRegion(view.regions().stream().map(Region::id).toList());
+        SafetyRule builtIn = SafetyRule.atLeastOneRegion(
+                view.regions().stream().map(Region::id).toList());
         return Stream.concat(Stream.of(builtIn), view.resources(RegionResources.SAFETY_RULE).stream())
                 .map(SafetyRuleView::of)
                 .sorted((one, other) -> one.id().compareTo(other.id()))
@@ -87,7 +87,8 @@ final class SafetyRuleService {
                 declared.masterSwitch(),
                 declared.waitPeriod(),
                 existing.map(SafetyRule::version).orElse(Revision.NONE));
-        SafetyRule stored = existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired, ""));
+        SafetyRule stored =
+                existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired, ""));
         return ResourceResponses.createdOrUpdated(existing, SafetyRuleView.of(stored), stored.version());
     }
 
@@ -117,7 +118,8 @@ final class SafetyRuleService {
         return ResourceResponses.noContent();
     }
 
-    private SafetyRule saveAndJournal(StateChange change, Optional<SafetyRule> before, SafetyRule after, String reason) {
+    private SafetyRule saveAndJournal(
+            StateChange change, Optional<SafetyRule> before, SafetyRule after, String reason) {
         Map<String, Object> changes =
                 topologyChangeDescriber.diff(before.map(SafetyRuleDeclaration::of), SafetyRuleDeclaration.of(after));
         String message = before.isEmpty()

@@ -1,6 +1,6 @@
 package dev.holdfast.region.topology;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.region.safety.SafetyRule;

@@ -1,11 +1,11 @@
 package dev.holdfast.region.topology;
 
 import dev.holdfast.api.ClusterDeclaration;
-import dev.holdfast.model.replication.WebhookSettings;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.topology.ClusterSettings;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.RestartHook;
 import dev.holdfast.region.declaration.ClusterChangePlan;
 import dev.holdfast.region.declaration.DocumentDiff;
 import dev.holdfast.region.declaration.NodeMapper;

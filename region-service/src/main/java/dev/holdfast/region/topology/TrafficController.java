@@ -7,7 +7,7 @@ import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
 
 import dev.holdfast.api.FaultRequest;
 import dev.holdfast.api.VersionTag;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.platform.store.ClusterStateStore;

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.api.ClusterDeclaration;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.FieldError;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.CheckType;
+import dev.holdfast.model.check.CheckType;
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.FailoverTraits;
-import dev.holdfast.model.topology.HealthCheck;
 import dev.holdfast.model.topology.Redundancy;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +168,8 @@ class PostgresValidatorTest {
 
         assertThat(check(declared)).isEmpty();
         assertThat(declared.toSettings()).isEqualTo(defaults.toSettings());
-        assertThat(declared.nodes().getFirst().toFailoverTraits().priority()).isEqualTo(FailoverTraits.DEFAULT_PRIORITY);
+        assertThat(declared.nodes().getFirst().toFailoverTraits().priority())
+                .isEqualTo(FailoverTraits.DEFAULT_PRIORITY);
     }
 
     private static List<FieldError> check(String declaration) {

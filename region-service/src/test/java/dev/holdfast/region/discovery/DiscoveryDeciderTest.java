@@ -5,12 +5,12 @@ import static dev.holdfast.model.StoreFixtures.healthy;
 import static dev.holdfast.model.StoreFixtures.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.region.discovery.DiscoveryDecider.Changes;
 import java.util.List;
 import java.util.Optional;

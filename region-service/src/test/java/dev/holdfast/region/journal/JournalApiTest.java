@@ -3,7 +3,7 @@ package dev.holdfast.region.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.SettableClock;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package dev.holdfast.region.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
 import dev.holdfast.region.SettableClock;
 import dev.holdfast.region.WithInMemoryStore;

@@ -3,11 +3,11 @@ package dev.holdfast.region.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.holdfast.api.GatewayTrafficView;
 import dev.holdfast.api.RegionMatrixView;
-import dev.holdfast.api.RegionTrafficApi;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.RegionTrafficApi;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -3,14 +3,14 @@ package dev.holdfast.region.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.StoreFixtures;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.ControlState;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.routing.RoutingControlId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.RegionId;
 import dev.holdfast.region.safety.SafetyViolation.ClustersLeftWithoutNodes;
 import dev.holdfast.region.safety.SafetyViolation.RuleViolation;
 import java.time.Duration;

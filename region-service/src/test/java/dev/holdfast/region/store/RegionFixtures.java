@@ -2,12 +2,12 @@ package dev.holdfast.region.store;
 
 import static dev.holdfast.model.StoreFixtures.SOME_TIME;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.model.evacuation.Evacuation;
-import dev.holdfast.region.model.evacuation.EvacuationImpact;
-import dev.holdfast.region.model.evacuation.EvacuationPlan;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.region.evacuation.model.Evacuation;
+import dev.holdfast.region.evacuation.model.EvacuationImpact;
+import dev.holdfast.region.evacuation.model.EvacuationPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.region.ApiTest;
 import java.io.IOException;
 import java.net.InetAddress;

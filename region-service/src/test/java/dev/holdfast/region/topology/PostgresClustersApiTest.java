@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEntry;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
-import dev.holdfast.model.replication.FailoverHook;
 import dev.holdfast.model.topology.AdminState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.region.ApiTest;
 import java.time.Instant;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.holdfast.region.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.region.ApiTest;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.holdfast.region.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.region.ApiTest;
 import dev.holdfast.region.SettableClock;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package dev.holdfast.region.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
 import dev.holdfast.region.ApiTest;

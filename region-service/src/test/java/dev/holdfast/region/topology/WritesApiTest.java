@@ -2,7 +2,7 @@ package dev.holdfast.region.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.platform.store.ClusterStateReplica;
 import dev.holdfast.region.ApiTest;

@@ -1,6 +1,6 @@
 package dev.holdfast.api.access;
 
-import dev.holdfast.model.replication.Digest;
+import dev.holdfast.model.postgres.Digest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;

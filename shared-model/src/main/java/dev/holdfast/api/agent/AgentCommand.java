@@ -1,8 +1,8 @@
 package dev.holdfast.api.agent;
 
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.FencingToken;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 

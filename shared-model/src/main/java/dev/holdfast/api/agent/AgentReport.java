@@ -2,15 +2,15 @@ package dev.holdfast.api.agent;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.replication.DataLossExposure;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.DataLossExposure;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.NodeParameters;
+import dev.holdfast.model.postgres.WalPosition;
 import dev.holdfast.model.replication.FencingToken;
-import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.replication.NodeParameters;
 import dev.holdfast.model.replication.Promotable;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.replication.WalPosition;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

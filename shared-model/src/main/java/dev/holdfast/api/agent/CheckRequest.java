@@ -1,9 +1,9 @@
 package dev.holdfast.api.agent;
 
-import dev.holdfast.model.replication.ConsistencyCheck;
-import dev.holdfast.model.replication.Lsn;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.postgres.Lsn;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Duration;

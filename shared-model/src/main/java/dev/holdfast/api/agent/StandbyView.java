@@ -1,6 +1,6 @@
 package dev.holdfast.api.agent;
 
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.postgres.Lsn;
 import java.util.Optional;
 
 /**

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.model.deployment.Artifact;
 import dev.holdfast.model.deployment.VariableName;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.RegionId;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

@@ -2,7 +2,7 @@ package dev.holdfast.model.deployment;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.holdfast.model.topology.DnsLabel;
+import dev.holdfast.model.id.DnsLabel;
 
 /** Identifies a host. The value is a DNS label. */
 public record HostId(@JsonValue String value) implements Comparable<HostId> {

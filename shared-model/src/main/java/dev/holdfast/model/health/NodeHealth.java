@@ -1,7 +1,7 @@
 package dev.holdfast.model.health;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;

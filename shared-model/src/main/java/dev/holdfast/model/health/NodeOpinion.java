@@ -1,7 +1,7 @@
 package dev.holdfast.model.health;
 
-import dev.holdfast.model.topology.FlapDamping;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.check.FlapDamping;
+import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

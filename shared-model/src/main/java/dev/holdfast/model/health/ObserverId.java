@@ -2,7 +2,7 @@ package dev.holdfast.model.health;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.holdfast.model.topology.DnsLabel;
+import dev.holdfast.model.id.DnsLabel;
 
 /** Identifies an observer. The value is a DNS label, so it needs no escaping in URLs, metrics or host names. */
 public record ObserverId(@JsonValue String value) implements Comparable<ObserverId> {

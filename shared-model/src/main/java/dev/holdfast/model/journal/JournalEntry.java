@@ -1,8 +1,8 @@
 package dev.holdfast.model.journal;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import java.util.Map;
 import java.util.Optional;
 

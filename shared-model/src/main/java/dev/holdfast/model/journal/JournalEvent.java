@@ -1,5 +1,6 @@
 package dev.holdfast.model.journal;
 
+import dev.holdfast.model.id.Revision;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.holdfast.model.publication;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import java.net.InetAddress;
 import java.util.Optional;
 

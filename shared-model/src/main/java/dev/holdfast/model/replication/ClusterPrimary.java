@@ -1,8 +1,8 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.NodeRole;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;

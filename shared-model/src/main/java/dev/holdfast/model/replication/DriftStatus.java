@@ -1,6 +1,8 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.WalPosition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.DnsLabel;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.DnsLabel;
 import java.util.Optional;
 
 /** Formats and parses failover ids, such as {@code orders-failover-7}. The infix keeps them from looking like node ids. */

@@ -1,6 +1,6 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**

@@ -1,6 +1,7 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.id.NodeId;
 import java.util.Optional;
 
 /**

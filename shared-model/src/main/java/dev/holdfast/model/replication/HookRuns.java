@@ -1,5 +1,6 @@
 package dev.holdfast.model.replication;
 
+import dev.holdfast.model.hook.FailoverHook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.holdfast.model.replication;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

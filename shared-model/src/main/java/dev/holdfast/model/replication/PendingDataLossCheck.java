@@ -1,6 +1,6 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 
 /**
  * A former primary that has not returned yet, so the amount of WAL that the new primary lacks is unknown.

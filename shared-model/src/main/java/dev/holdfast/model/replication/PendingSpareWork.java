@@ -1,6 +1,6 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 package dev.holdfast.model.replication;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.WalPosition;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.holdfast.model.routing;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

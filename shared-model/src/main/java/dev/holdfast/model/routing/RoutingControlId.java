@@ -2,9 +2,9 @@ package dev.holdfast.model.routing;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.DnsLabel;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.model.id.RegionId;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

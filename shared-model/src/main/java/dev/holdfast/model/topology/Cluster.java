@@ -1,6 +1,7 @@
 package dev.holdfast.model.topology;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**

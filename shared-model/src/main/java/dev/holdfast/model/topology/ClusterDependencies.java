@@ -1,5 +1,6 @@
 package dev.holdfast.model.topology;
 
+import dev.holdfast.model.id.ClusterId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;

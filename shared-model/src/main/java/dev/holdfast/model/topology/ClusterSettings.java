@@ -1,10 +1,22 @@
 package dev.holdfast.model.topology;
 
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.hook.SynchronizationHook;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.publication.Publication;
-import dev.holdfast.model.replication.FailoverHook;
-import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.replication.PostgresSettings;
-import dev.holdfast.model.replication.WebhookSettings;
+import dev.holdfast.model.traffic.Balancing;
+import dev.holdfast.model.traffic.CacheSettings;
+import dev.holdfast.model.traffic.Ejection;
+import dev.holdfast.model.traffic.Limits;
+import dev.holdfast.model.traffic.MirrorSettings;
+import dev.holdfast.model.traffic.NodeProtocol;
+import dev.holdfast.model.traffic.NodeTls;
+import dev.holdfast.model.traffic.Retries;
+import dev.holdfast.model.traffic.Route;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.holdfast.model.topology;
 
+import dev.holdfast.model.network.Endpoint;
 import java.util.Optional;
 
 /**

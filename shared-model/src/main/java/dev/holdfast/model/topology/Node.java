@@ -1,7 +1,12 @@
 package dev.holdfast.model.topology;
 
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.network.Endpoint;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;

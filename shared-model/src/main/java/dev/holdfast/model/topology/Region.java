@@ -1,6 +1,8 @@
 package dev.holdfast.model.topology;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;

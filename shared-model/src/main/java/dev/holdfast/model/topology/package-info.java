@@ -1,4 +1,4 @@
-/** The declared topology: regions, zones, clusters and nodes. */
+/** Regions, clusters and nodes. */
 @NullMarked
 package dev.holdfast.model.topology;
 

@@ -1,7 +1,7 @@
 package dev.holdfast.model.traffic;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-/** Operator actions on a cluster's traffic that are not part of its declaration: fault injection and cache purges. */
+/** Routes, load balancing, limits and the other settings that gateways apply to traffic. */
 @NullMarked
 package dev.holdfast.model.traffic;
 

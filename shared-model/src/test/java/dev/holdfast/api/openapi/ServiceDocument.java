@@ -68,7 +68,7 @@ final class ServiceDocument {
         return document;
     }
 
-    /** Turns {@code dev.holdfast.api.ReplicationView.Standby} into {@code ReplicationViewStandby}. */
+    /** Turns {@code dev.holdfast.api.replication.ReplicationView.Standby} into {@code ReplicationViewStandby}. */
     private static String shortenNames(String text) {
         return QUALIFIED_NAME
                 .matcher(text)

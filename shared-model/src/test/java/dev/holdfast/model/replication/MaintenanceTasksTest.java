@@ -3,6 +3,7 @@ package dev.holdfast.model.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.postgres.ServerParameters;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

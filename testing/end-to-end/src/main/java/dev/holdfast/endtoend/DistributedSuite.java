@@ -1,17 +1,17 @@
 package dev.holdfast.endtoend;
 
-import dev.holdfast.quickstart.region.Layout;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.quickstart.data.DataDirectory;
 import dev.holdfast.quickstart.data.Secrets;
 import dev.holdfast.quickstart.postgres.EmbeddedStore;
+import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.process.ProcessDefinition;
 import dev.holdfast.quickstart.process.ProcessFailedException;
 import dev.holdfast.quickstart.process.ProcessSupervisor;
 import dev.holdfast.quickstart.process.ReadinessProbe;
+import dev.holdfast.quickstart.region.Layout;
 import dev.holdfast.quickstart.service.AotCaches;
-import dev.holdfast.quickstart.service.Jvm;
 import dev.holdfast.quickstart.service.Services;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
-import dev.holdfast.quickstart.service.Jvm;
+import dev.holdfast.quickstart.process.Jvm;
 import dev.holdfast.quickstart.service.Services;
 import dev.holdfast.testing.FreePort;
 import java.io.IOException;

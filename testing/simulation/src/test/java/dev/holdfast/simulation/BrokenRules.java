@@ -1,7 +1,7 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.FailoverSafetyRules;
+import dev.holdfast.failover.promotion.model.AgentReport;
 import dev.holdfast.model.replication.PrimaryState;
 import dev.holdfast.model.replication.SyncQuorum;
 import java.time.Instant;

@@ -3,9 +3,9 @@ package dev.holdfast.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.FailoverSafetyRules;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.FailoverPolicy.Durability;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.replication.FailoverPolicy.Durability;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

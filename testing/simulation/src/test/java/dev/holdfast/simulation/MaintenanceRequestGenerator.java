@@ -1,6 +1,6 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.failover.promotion.FailoverSafetyRules;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.replication.Drift;
-import dev.holdfast.model.replication.FailoverPolicy.Durability;
+import dev.holdfast.model.policy.FailoverPolicy.Durability;
+import dev.holdfast.model.postgres.Drift;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.AgentReport;
 import dev.holdfast.failover.promotion.FailoverDecider;
 import dev.holdfast.failover.promotion.FailoverDecision;
-import dev.holdfast.failover.promotion.FailoverSnapshot;
-import dev.holdfast.failover.promotion.FailoverSnapshot.WriteVerification;
-import dev.holdfast.failover.promotion.NodeCommand;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot;
+import dev.holdfast.failover.promotion.model.FailoverSnapshot.WriteVerification;
+import dev.holdfast.failover.promotion.model.NodeCommand;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

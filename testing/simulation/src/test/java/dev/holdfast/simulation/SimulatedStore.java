@@ -1,7 +1,7 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.FailoverDecision;
-import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.replication.PrimaryRecord;
 import java.time.Instant;

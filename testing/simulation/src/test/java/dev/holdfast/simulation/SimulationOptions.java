@@ -1,7 +1,7 @@
 package dev.holdfast.simulation;
 
 import dev.holdfast.failover.promotion.FailoverSafetyRules;
-import dev.holdfast.model.replication.FailoverPolicy.Durability;
+import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.replication.FencingToken;
 import java.util.Optional;
 

@@ -1,17 +1,17 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.failover.promotion.AgentReport.Role;
-import dev.holdfast.failover.promotion.Member;
-import dev.holdfast.failover.promotion.OperatorRequest;
+import dev.holdfast.failover.promotion.model.AgentReport.Role;
+import dev.holdfast.failover.promotion.model.Member;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
 import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.FailoverPolicy.Durability;
 import dev.holdfast.model.replication.FailoverPhase;
-import dev.holdfast.model.replication.FailoverPolicy;
-import dev.holdfast.model.replication.FailoverPolicy.Durability;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.holdfast.simulation;
 
-import dev.holdfast.model.replication.Lsn;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.Lsn;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.simulation.SimulatedNode.Row;
 import java.util.ArrayList;
 import java.util.Comparator;

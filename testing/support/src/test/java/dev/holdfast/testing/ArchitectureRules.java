@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethodWher
 import static com.tngtech.archunit.lang.conditions.ArchConditions.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -98,6 +99,10 @@ public final class ArchitectureRules {
     public static final ArchRule NO_STANDARD_STREAMS =
             com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS.allowEmptyShould(
                     true);
+
+    /** Dependencies between packages, including subpackages of one feature, form no cycle. */
+    public static final ArchRule NO_PACKAGE_CYCLES =
+            slices().matching("dev.holdfast.(**)").should().beFreeOfCycles();
 
     private ArchitectureRules() {}
 

@@ -2,14 +2,14 @@ package dev.holdfast.failover.publication.dns;
 
 import dev.holdfast.failover.publication.EndpointProvider;
 import dev.holdfast.failover.publication.PublicationException;
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublishedState;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublishedState;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.publication.DnsName;
 import dev.holdfast.model.publication.IpAddress;
 import dev.holdfast.model.publication.Publication;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -81,8 +81,8 @@ public final class DnsEndpointProvider implements EndpointProvider {
      */
     private SortedMap<String, SortedSet<String>> toContent(List<Record> addresses, List<DnsName> ownedNames) {
         Map<String, Collection<String>> content = new TreeMap<>();
-        addresses.forEach(address ->
-                content.computeIfAbsent(recordKey(address), key -> new TreeSet<>()).add(address.rdataToString()));
+        addresses.forEach(address -> content.computeIfAbsent(recordKey(address), key -> new TreeSet<>())
+                .add(address.rdataToString()));
         content.put(
                 ownershipRecordName() + " TXT",
                 ownedNames.stream().map(DnsName::value).toList());

@@ -1,8 +1,8 @@
 package dev.holdfast.failover.publication.dns;
 
 import dev.holdfast.failover.publication.PublicationException;
-import dev.holdfast.failover.publication.plan.PublishedState;
-import dev.holdfast.failover.publication.plan.PublishedVersion;
+import dev.holdfast.failover.publication.decision.PublishedState;
+import dev.holdfast.failover.publication.decision.PublishedVersion;
 import dev.holdfast.model.publication.DnsName;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,8 @@ record OwnershipRecord(List<String> strings) {
     }
 
     Optional<PublishedVersion> version() {
-        return longValueOf(EPOCH).flatMap(epoch -> longValueOf(REVISION).map(revision -> new PublishedVersion(epoch, revision)));
+        return longValueOf(EPOCH)
+                .flatMap(epoch -> longValueOf(REVISION).map(revision -> new PublishedVersion(epoch, revision)));
     }
 
     List<DnsName> names() {

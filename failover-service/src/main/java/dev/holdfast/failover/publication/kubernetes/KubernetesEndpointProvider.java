@@ -2,11 +2,11 @@ package dev.holdfast.failover.publication.kubernetes;
 
 import dev.holdfast.failover.publication.EndpointProvider;
 import dev.holdfast.failover.publication.PublicationException;
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublishedState;
-import dev.holdfast.failover.publication.plan.PublishedVersion;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublishedState;
+import dev.holdfast.failover.publication.decision.PublishedVersion;
+import dev.holdfast.model.id.ClusterId;
 import dev.holdfast.model.publication.Publication;
-import dev.holdfast.model.topology.ClusterId;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,11 +1,11 @@
 package dev.holdfast.failover.publication.kubernetes;
 
-import dev.holdfast.failover.publication.plan.DesiredEndpoints;
-import dev.holdfast.failover.publication.plan.PublishedVersion;
+import dev.holdfast.failover.publication.decision.DesiredEndpoints;
+import dev.holdfast.failover.publication.decision.PublishedVersion;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.publication.IpAddress;
 import dev.holdfast.model.publication.Publication;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -81,17 +81,18 @@ final class KubernetesObjects {
                         service,
                         endpoints.primary().stream().toList())));
         declared.standbys()
-                .ifPresent(service -> objects.addAll(
-                        buildSlices(buildMetadata(cluster, declared, endpoints.version()), service, endpoints.others())));
+                .ifPresent(service -> objects.addAll(buildSlices(
+                        buildMetadata(cluster, declared, endpoints.version()), service, endpoints.others())));
         declared.services()
-                .forEach(service ->
-                        objects.add(buildService(buildMetadata(cluster, declared, endpoints.version()), service, declared.port())));
+                .forEach(service -> objects.add(
+                        buildService(buildMetadata(cluster, declared, endpoints.version()), service, declared.port())));
         Map<String, HasMetadata> byKey = new LinkedHashMap<>();
         objects.forEach(object -> byKey.put(kindAndName(object), object));
         return byKey;
     }
 
-    private static ObjectMeta buildMetadata(ClusterId cluster, Publication.Kubernetes declared, PublishedVersion version) {
+    private static ObjectMeta buildMetadata(
+            ClusterId cluster, Publication.Kubernetes declared, PublishedVersion version) {
         return new ObjectMetaBuilder()
                 .withNamespace(declared.namespace())
                 .withLabels(ownerLabels(cluster))

@@ -2,8 +2,8 @@ package dev.holdfast.gateway.control.apiproxy;
 
 import dev.holdfast.client.ReplicaSelector;
 import dev.holdfast.discovery.ServiceDirectory;
-import dev.holdfast.gateway.control.ControlPlaneShutdownSignal;
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
+import dev.holdfast.model.network.Endpoint;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;

@@ -66,7 +66,8 @@ final class ProblemErrorHandler implements ErrorWebExceptionHandler, Ordered {
                 List.of());
     }
 
-    private static ProblemException invalidParameterProblem(ServerWebInputException inputError, MethodParameter parameter) {
+    private static ProblemException invalidParameterProblem(
+            ServerWebInputException inputError, MethodParameter parameter) {
         Throwable root = inputError.getMostSpecificCause();
         String message = root instanceof IllegalArgumentException && root.getMessage() != null
                 ? root.getMessage()

@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.control.status;
 
-import dev.holdfast.api.GatewayClusterView;
-import dev.holdfast.api.GatewayTrafficView;
-import dev.holdfast.api.NodeTrafficView;
+import dev.holdfast.api.gateway.GatewayClusterView;
+import dev.holdfast.api.gateway.GatewayTrafficView;
+import dev.holdfast.api.gateway.NodeTrafficView;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.NodeActivity;
@@ -10,10 +10,10 @@ import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.overload.AdaptiveConcurrencyLimit;
 import dev.holdfast.gateway.overload.AdmissionController;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Limits;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.traffic.Limits;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Comparator;

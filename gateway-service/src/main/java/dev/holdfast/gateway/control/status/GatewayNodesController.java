@@ -1,14 +1,14 @@
 package dev.holdfast.gateway.control.status;
 
-import dev.holdfast.api.GatewayNodeView;
-import dev.holdfast.api.GatewayNodesApi;
 import dev.holdfast.api.Page;
+import dev.holdfast.api.gateway.GatewayNodeView;
+import dev.holdfast.api.gateway.GatewayNodesApi;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
 import dev.holdfast.gateway.activity.NodeActivity;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.holdfast.gateway.control.status;
 
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.PendingDataLossCheck;
@@ -8,7 +9,6 @@ import dev.holdfast.model.replication.Rejection;
 import dev.holdfast.model.replication.ScheduledSwitchover;
 import dev.holdfast.model.replication.SyncQuorum;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.holdfast.gateway.control.status;
 
-import dev.holdfast.gateway.LocalitySettings;
-import dev.holdfast.gateway.RoleSettings;
 import dev.holdfast.gateway.activity.NodeActivity;
-import dev.holdfast.gateway.control.ControlPlaneShutdownSignal;
 import dev.holdfast.gateway.distance.RegionLatencyMonitor;
 import dev.holdfast.gateway.feed.RoutingFeedClient;
 import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
 import dev.holdfast.gateway.routing.Locality;
+import dev.holdfast.gateway.settings.LocalitySettings;
+import dev.holdfast.gateway.settings.RoleSettings;
+import dev.holdfast.gateway.shutdown.ControlPlaneShutdownSignal;
 import java.util.function.Supplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -65,8 +65,9 @@ final class StatusFeed {
                             ? Flux.empty()
                             : Flux.just(toBuffer(event.frame(), buffers));
                 }));
-        Flux<Flux<DataBuffer>> heartbeats =
-                Flux.interval(HEARTBEAT).onBackpressureDrop().map(tick -> Flux.just(toBuffer(HEARTBEAT_FRAME, buffers)));
+        Flux<Flux<DataBuffer>> heartbeats = Flux.interval(HEARTBEAT)
+                .onBackpressureDrop()
+                .map(tick -> Flux.just(toBuffer(HEARTBEAT_FRAME, buffers)));
         return Flux.merge(changes, heartbeats).takeUntilOther(closing);
     }
 

@@ -1,19 +1,19 @@
 package dev.holdfast.gateway.control.status;
 
-import dev.holdfast.api.GatewayNodeView;
+import dev.holdfast.api.gateway.GatewayNodeView;
 import dev.holdfast.gateway.control.status.StatusView.ClusterStatus;
 import dev.holdfast.gateway.control.status.StatusView.NodeStatus;
 import dev.holdfast.gateway.control.status.StatusView.RegionStatus;
 import dev.holdfast.model.health.HealthStatus;
 import dev.holdfast.model.health.NodeHealth;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.routing.RoutingControl;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.model.traffic.ClusterTraffic;

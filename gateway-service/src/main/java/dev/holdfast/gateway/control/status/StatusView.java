@@ -1,16 +1,16 @@
 package dev.holdfast.gateway.control.status;
 
 import dev.holdfast.model.health.HealthStatus;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.NodePhase;
 import dev.holdfast.model.topology.NodeRole;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
 import dev.holdfast.model.traffic.Fault;
 import java.time.Instant;
 import java.util.List;

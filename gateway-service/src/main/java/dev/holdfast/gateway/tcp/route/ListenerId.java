@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
 
 /** Identifies a listener, independent of its port. */
 public record ListenerId(ClusterId cluster, ListenerKind kind) {

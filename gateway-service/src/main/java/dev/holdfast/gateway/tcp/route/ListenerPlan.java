@@ -1,7 +1,7 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.replication.PostgresSettings;
-import dev.holdfast.model.replication.PostgresSettings.Listeners;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.policy.PostgresSettings.Listeners;
 import dev.holdfast.model.state.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.holdfast.gateway.tcp.route;
 
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

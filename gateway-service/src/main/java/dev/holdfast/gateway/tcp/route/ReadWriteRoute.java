@@ -1,10 +1,10 @@
 package dev.holdfast.gateway.tcp.route;
 
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.state.ClusterState;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;

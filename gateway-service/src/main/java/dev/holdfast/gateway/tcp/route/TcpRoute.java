@@ -1,6 +1,6 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.network.Endpoint;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;

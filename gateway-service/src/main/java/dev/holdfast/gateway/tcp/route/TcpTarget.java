@@ -1,8 +1,8 @@
 package dev.holdfast.gateway.tcp.route;
 
-import dev.holdfast.model.topology.Endpoint;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 
 /**
  * A node and its current address. The same node at another address is a different target, because it may be a different

@@ -3,7 +3,7 @@ package dev.holdfast.gateway.control.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.routing.TestClusters;
 import dev.holdfast.gateway.tcp.route.ListenerPlan.UnservedListener;
-import dev.holdfast.model.topology.Route;
+import dev.holdfast.model.traffic.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

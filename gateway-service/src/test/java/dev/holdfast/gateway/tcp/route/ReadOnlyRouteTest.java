@@ -3,14 +3,14 @@ package dev.holdfast.gateway.tcp.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.gateway.routing.TestClusters;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.Endpoint;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +46,8 @@ class ReadOnlyRouteTest {
     }
 
     private static List<String> probedStandbys(PostgresClusterBuilder cluster) {
-        return ReadOnlyRoute.standbysToProbe(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary())).stream()
+        return ReadOnlyRoute.standbysToProbe(cluster.members(), TrackedPrimary.NONE.advanceTo(cluster.primary()))
+                .stream()
                 .map(node -> node.id().value())
                 .toList();
     }

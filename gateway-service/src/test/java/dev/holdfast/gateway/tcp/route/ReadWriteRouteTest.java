@@ -2,11 +2,11 @@ package dev.holdfast.gateway.tcp.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
 import dev.holdfast.model.replication.FailoverPhase;
 import dev.holdfast.model.replication.FencingToken;
 import dev.holdfast.model.topology.AdminState;
-import dev.holdfast.model.topology.Endpoint;
-import dev.holdfast.model.topology.NodeId;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;

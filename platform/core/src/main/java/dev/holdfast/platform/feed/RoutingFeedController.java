@@ -4,7 +4,7 @@ import dev.holdfast.api.RoutingPoll;
 import dev.holdfast.api.RoutingUpdate;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.time.Duration;
 import java.util.LinkedHashMap;

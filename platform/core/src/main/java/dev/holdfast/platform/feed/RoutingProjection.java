@@ -1,17 +1,17 @@
 package dev.holdfast.platform.feed;
 
+import dev.holdfast.model.check.HealthCheck;
+import dev.holdfast.model.hook.SynchronizationHook;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.policy.WebhookSettings;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
-import dev.holdfast.model.replication.FailoverPolicy;
 import dev.holdfast.model.replication.HookRuns;
 import dev.holdfast.model.replication.PendingSpareWork;
-import dev.holdfast.model.replication.PostgresSettings;
-import dev.holdfast.model.replication.WebhookSettings;
 import dev.holdfast.model.state.ClusterState.ClusterSnapshot;
 import dev.holdfast.model.topology.Cluster;
 import dev.holdfast.model.topology.ClusterSettings;
-import dev.holdfast.model.topology.HealthCheck;
-import dev.holdfast.model.topology.SynchronizationHook;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.operation;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.reconciler.ReconcileContext;
 import dev.holdfast.platform.reconciler.Reconciler;
 import dev.holdfast.platform.reconciler.ReconcilerRuntime;
@@ -63,7 +63,7 @@ public final class OperationEngine implements Reconciler<OperationId> {
     private volatile @Nullable CachedKeys cachedKeys;
 
     /**
-     * Creates an engine. Call {@link Controller#wakeAll} when the revision changes.
+     * Creates an engine. Call {@code Controller.wakeAll} when the revision changes.
      *
      * @param revision supplies the latest known revision without querying the store
      * @param handlers by operation type; each creates the handler for an operation that this replica has acquired

@@ -74,7 +74,7 @@ public interface StepHandler<A> {
 
     /**
      * Returns the planner of the child operation whose result replaces {@link #evaluate}. Each attempt starts one
-     * child, as soon as its locks are free. A {@link ProblemException} from the planner fails the attempt.
+     * child, as soon as its locks are free. A {@code ProblemException} from the planner fails the attempt.
      */
     default Optional<Supplier<OperationDefinition>> child() {
         return Optional.empty();

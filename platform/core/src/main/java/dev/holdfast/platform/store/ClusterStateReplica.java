@@ -1,17 +1,17 @@
 package dev.holdfast.platform.store;
 
 import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEvent;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.model.replication.ClusterPrimary;
 import dev.holdfast.model.replication.ClusterSpares;
 import dev.holdfast.model.replication.GlobalPause;
 import dev.holdfast.model.routing.DisabledRegions;
 import dev.holdfast.model.state.ClusterState;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.Node;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import java.time.Duration;
 import java.util.function.Function;
 

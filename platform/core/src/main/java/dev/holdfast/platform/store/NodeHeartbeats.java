@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

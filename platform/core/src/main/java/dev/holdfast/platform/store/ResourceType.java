@@ -1,8 +1,8 @@
 package dev.holdfast.platform.store;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

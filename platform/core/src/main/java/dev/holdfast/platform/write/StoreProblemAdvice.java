@@ -42,7 +42,8 @@ class StoreProblemAdvice {
 
     @ExceptionHandler
     ResponseEntity<Object> handleStaleVersion(StaleVersionException e) {
-        return problemResponse(ProblemCode.STALE_VERSION, "The resource was modified concurrently. Read it again and retry.");
+        return problemResponse(
+                ProblemCode.STALE_VERSION, "The resource was modified concurrently. Read it again and retry.");
     }
 
     @ExceptionHandler

@@ -6,7 +6,7 @@ import dev.holdfast.api.RoutingPoll;
 import dev.holdfast.api.RoutingUpdate;
 import dev.holdfast.api.json.HoldfastJson;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.io.IOException;

@@ -6,11 +6,11 @@ import static dev.holdfast.model.StoreFixtures.node;
 import static dev.holdfast.model.StoreFixtures.region;
 
 import dev.holdfast.model.StoreFixtures;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
 import dev.holdfast.model.journal.JournalEvent;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
 import dev.holdfast.model.topology.Region;
 import dev.holdfast.platform.store.operation.Operation;
 import dev.holdfast.platform.store.operation.OperationId;

@@ -84,8 +84,8 @@ class OpenApiCustomizers {
                             .description(
                                     "Validates and previews the change without applying it. Defaults to `false`."));
         }
-        problems.forEach(
-                (status, description) -> operation.getResponses().computeIfAbsent(status, any -> problemResponse(description)));
+        problems.forEach((status, description) ->
+                operation.getResponses().computeIfAbsent(status, any -> problemResponse(description)));
         return operation;
     }
 

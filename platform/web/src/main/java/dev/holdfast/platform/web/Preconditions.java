@@ -3,7 +3,7 @@ package dev.holdfast.platform.web;
 import dev.holdfast.api.VersionTag;
 import dev.holdfast.api.problem.ProblemCode;
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.api.problem.ProblemException;
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -11,8 +11,8 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import dev.holdfast.api.RegionDeclaration;
 import dev.holdfast.api.access.TokenDirectory;
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.Retries;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.traffic.Retries;
 import jakarta.validation.Valid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

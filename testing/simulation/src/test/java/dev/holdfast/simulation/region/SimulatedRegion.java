@@ -1,11 +1,11 @@
 package dev.holdfast.simulation.region;
 
-import dev.holdfast.model.topology.NodeId;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.region.model.deployment.Scaling;
-import dev.holdfast.region.rollout.Replica;
-import dev.holdfast.region.scaling.ScalingDecider;
-import dev.holdfast.region.scaling.ScalingInputs;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.deployment.decision.Replica;
+import dev.holdfast.region.deployment.decision.ScalingDecider;
+import dev.holdfast.region.deployment.decision.ScalingInputs;
+import dev.holdfast.region.deployment.model.Scaling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store.operation;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

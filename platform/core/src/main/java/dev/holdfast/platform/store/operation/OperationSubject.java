@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store.operation;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
 import java.util.Optional;
 
 /**

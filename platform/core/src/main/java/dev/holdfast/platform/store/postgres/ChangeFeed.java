@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import io.github.resilience4j.core.IntervalFunction;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.topology.Cluster;
-import dev.holdfast.model.topology.ClusterId;
 import dev.holdfast.model.topology.ClusterSettings;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;

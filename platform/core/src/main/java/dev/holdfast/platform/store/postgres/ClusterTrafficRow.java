@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.ClusterId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.traffic.ClusterTraffic;
 import dev.holdfast.model.traffic.Fault;
 import jakarta.persistence.Column;

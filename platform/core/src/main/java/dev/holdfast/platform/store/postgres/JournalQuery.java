@@ -1,8 +1,8 @@
 package dev.holdfast.platform.store.postgres;
 
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.JournalEventType;
 import dev.holdfast.model.journal.JournalFilter;
-import dev.holdfast.model.journal.Revision;
 import jakarta.persistence.criteria.Predicate;
 import java.util.ArrayList;
 import java.util.List;

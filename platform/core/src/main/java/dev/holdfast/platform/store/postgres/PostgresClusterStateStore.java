@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StateChange;
 import dev.holdfast.platform.store.StateView;

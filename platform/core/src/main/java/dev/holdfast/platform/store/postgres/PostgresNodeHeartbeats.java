@@ -1,6 +1,6 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.platform.store.NodeHeartbeats;
 import dev.holdfast.platform.store.NodeHeartbeats.Heartbeat;
 import java.time.Duration;

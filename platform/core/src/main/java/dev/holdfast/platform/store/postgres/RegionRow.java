@@ -1,9 +1,9 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.journal.Revision;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
 import dev.holdfast.model.topology.Region;
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;

@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.topology.ClusterId;
-import dev.holdfast.model.topology.RegionId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
 import dev.holdfast.platform.store.ResourceType;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;

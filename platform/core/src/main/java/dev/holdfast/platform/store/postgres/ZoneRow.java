@@ -1,7 +1,7 @@
 package dev.holdfast.platform.store.postgres;
 
-import dev.holdfast.model.topology.RegionId;
-import dev.holdfast.model.topology.ZoneId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;

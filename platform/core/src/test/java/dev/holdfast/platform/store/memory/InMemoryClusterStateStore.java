@@ -2,8 +2,8 @@ package dev.holdfast.platform.store.memory;
 
 import dev.holdfast.model.health.Observer;
 import dev.holdfast.model.health.ObserverId;
-import dev.holdfast.model.journal.Revision;
-import dev.holdfast.model.topology.NodeId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.Lease;
 import dev.holdfast.platform.store.Leases;

@@ -3,9 +3,9 @@ package dev.holdfast.platform.store.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.id.NodeId;
 import dev.holdfast.model.replication.PrimaryRecord;
 import dev.holdfast.model.replication.SyncQuorum;
-import dev.holdfast.model.topology.NodeId;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;

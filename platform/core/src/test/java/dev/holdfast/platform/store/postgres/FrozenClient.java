@@ -3,8 +3,8 @@ package dev.holdfast.platform.store.postgres;
 import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.region;
 
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,8 +4,8 @@ import static dev.holdfast.model.StoreFixtures.entry;
 import static dev.holdfast.model.StoreFixtures.region;
 import static org.awaitility.Awaitility.await;
 
+import dev.holdfast.model.id.Revision;
 import dev.holdfast.model.journal.EventType;
-import dev.holdfast.model.journal.Revision;
 import dev.holdfast.platform.store.ClusterStateStore;
 import dev.holdfast.platform.store.StoreUnavailableException;
 import java.nio.file.Path;

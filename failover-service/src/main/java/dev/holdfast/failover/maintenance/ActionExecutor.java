@@ -1,0 +1,247 @@
+package dev.holdfast.failover.maintenance;
+
+import dev.holdfast.api.NodeView;
+import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.failover.maintenance.decision.Action;
+import dev.holdfast.failover.maintenance.decision.OperationObservations;
+import dev.holdfast.failover.maintenance.decision.OperationObservations.GatewayResult;
+import dev.holdfast.failover.maintenance.decision.OperationObservations.RestartResult;
+import dev.holdfast.failover.maintenance.decision.OperationTimeouts;
+import dev.holdfast.failover.maintenance.decision.OperationType;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.model.health.ProbeResult;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.platform.operation.OperationHandler;
+import dev.holdfast.platform.store.StoreException;
+import dev.holdfast.platform.store.operation.Operation;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/** Starts actions asynchronously and adds their results to the observations of their operation. */
+public final class ActionExecutor {
+
+    private static final Logger log = LoggerFactory.getLogger(ActionExecutor.class);
+
+    private final AdminStateClient adminStates;
+    private final NodeProbeClient probes;
+    private final Supplier<Map<String, GatewayNodesApi>> gateways;
+    private final RestartHookClient restartHooks;
+    private final PrimaryRequests primaries;
+    private final OperationTimings timings;
+    private final Executor executor;
+    private final LongSupplier nanoClock;
+    private final MeterRegistry meters;
+
+    /**
+     * Creates the action executor.
+     *
+     * @param executor runs each call
+     */
+    public ActionExecutor(
+            Clients clients,
+            OperationTimings timings,
+            Executor executor,
+            LongSupplier nanoClock,
+            MeterRegistry meters) {
+        this.adminStates = clients.adminStates();
+        this.probes = clients.probes();
+        this.gateways = clients.gateways();
+        this.restartHooks = clients.restartHooks();
+        this.primaries = clients.primaries();
+        this.timings = timings;
+        this.executor = executor;
+        this.nanoClock = nanoClock;
+        this.meters = meters;
+    }
+
+    /**
+     * The clients used by actions.
+     *
+     * @param gateways supplies the current gateways by address
+     */
+    public record Clients(
+            AdminStateClient adminStates,
+            NodeProbeClient probes,
+            Supplier<Map<String, GatewayNodesApi>> gateways,
+            RestartHookClient restartHooks,
+            PrimaryRequests primaries) {}
+
+    /** Returns the handlers to register with the operation engine, by operation type. */
+    public Map<String, Function<Operation, OperationHandler<?>>> handlers(OperationTimeouts timeouts) {
+        Function<Operation, OperationHandler<?>> factory = operation -> new OperationTracker(operation, this, timeouts);
+        return Arrays.stream(OperationType.values()).collect(Collectors.toMap(OperationType::name, _ -> factory));
+    }
+
+    List<String> gatewayAddresses() {
+        return gateways.get().keySet().stream().sorted().toList();
+    }
+
+    /**
+     * Starts the action, unless it is in flight or ran too recently.
+     *
+     * @param now the time by the store's clock
+     */
+    void start(Action action, OperationTracker tracker, Instant now) {
+        switch (action) {
+            case Action.SetAdminState command ->
+                submit(
+                        tracker,
+                        actionKey(command),
+                        timings.retryDelay(),
+                        () -> setAdminState(command, tracker.startedBy()));
+            case Action.QueryGateways query ->
+                gateways.get()
+                        .forEach((address, gateway) -> submit(
+                                tracker,
+                                actionKey(query) + " " + address,
+                                timings.tickInterval(),
+                                () -> request(query.node(), address, gateway)));
+            case Action.CallRestartHook command -> {
+                if (!(tracker.observations().restarts().get(command.node()) instanceof RestartResult.Completed)) {
+                    submit(tracker, actionKey(command), timings.retryDelay(), () -> callRestartHook(command, tracker));
+                }
+            }
+            case Action.SwitchOver command ->
+                submit(
+                        tracker,
+                        actionKey(command),
+                        timings.retryDelay(),
+                        () -> request(
+                                command.node(),
+                                command.cluster(),
+                                new OperatorRequest.Switchover(
+                                        command.epoch(),
+                                        tracker.startedBy(),
+                                        Optional.empty(),
+                                        command.reason(),
+                                        Optional.of(tracker.operation().toString()))));
+            case Action.RestartServer command ->
+                submit(
+                        tracker,
+                        actionKey(command),
+                        timings.retryDelay(),
+                        () -> request(
+                                command.node(),
+                                command.cluster(),
+                                new OperatorRequest.Restart(
+                                        command.epoch(),
+                                        tracker.startedBy(),
+                                        command.node(),
+                                        command.id(),
+                                        command.timeout(),
+                                        command.force(),
+                                        command.reason())));
+            case Action.CheckNode check -> submit(tracker, actionKey(check), check.interval(), () -> check(check, now));
+        }
+    }
+
+    private static String actionKey(Action action) {
+        return action.getClass().getSimpleName() + " " + action.node();
+    }
+
+    /** Performs an action and returns its result as an update of the observations. */
+    private interface ActionCall {
+        UnaryOperator<OperationObservations> call();
+    }
+
+    private void submit(OperationTracker tracker, String key, Duration minInterval, ActionCall actionCall) {
+        if (!tracker.tryStart(key, nanoClock.getAsLong(), minInterval)) {
+            return;
+        }
+        executor.execute(() -> {
+            try {
+                tracker.updateObservations(actionCall.call());
+            } catch (RuntimeException e) {
+                // No result is recorded, so the step retries until it times out.
+                log.error("operation {}: {} failed unexpectedly", tracker.operation(), key, e);
+            } finally {
+                tracker.markFinished(key);
+            }
+        });
+    }
+
+    private UnaryOperator<OperationObservations> setAdminState(Action.SetAdminState command, String onBehalfOf) {
+        try {
+            NodeView updated = adminStates.setAdminState(command, onBehalfOf);
+            log.info("set {} to {}: {}", command.node(), updated.adminState(), command.reason());
+            return observations -> observations.withoutFailedCommand(command.node());
+        } catch (RestClientException e) {
+            String failure = CallFailures.describe(e);
+            log.warn("failed to set {} to {}: {}", command.node(), command.adminState(), failure);
+            return observations -> observations.withFailedCommand(command.node(), failure);
+        }
+    }
+
+    private UnaryOperator<OperationObservations> request(NodeId node, ClusterId cluster, OperatorRequest request) {
+        Optional<String> failure;
+        try {
+            failure = primaries.submit(cluster, request).map(Rejection::toString);
+        } catch (ProblemException | StoreException e) {
+            failure = Optional.of(String.valueOf(e.getMessage()));
+        }
+        return failure.<UnaryOperator<OperationObservations>>map(
+                        message -> observations -> observations.withFailedCommand(node, message))
+                .orElse(observations -> observations.withoutFailedCommand(node));
+    }
+
+    private static UnaryOperator<OperationObservations> request(NodeId node, String address, GatewayNodesApi gateway) {
+        GatewayResult result;
+        try {
+            result = new GatewayResult.Responded(gateway.node(node));
+        } catch (RestClientException e) {
+            result = new GatewayResult.Unreachable(CallFailures.describe(e));
+        }
+        GatewayResult latest = result;
+        return observations -> observations.withGateway(node, address, latest);
+    }
+
+    private UnaryOperator<OperationObservations> callRestartHook(
+            Action.CallRestartHook command, OperationTracker tracker) {
+        RestartResult result = restartHooks.call(tracker.operation(), command);
+        if (result instanceof RestartResult.Rejected || result instanceof RestartResult.Unknown) {
+            Counter.builder("holdfast.operations.restart.hook.failures")
+                    .description(
+                            "Failed restart hook calls. Outcomes: rejected (the operation fails), unknown (retried)")
+                    .tag("outcome", result instanceof RestartResult.Rejected ? "rejected" : "unknown")
+                    .register(meters)
+                    .increment();
+        }
+        return observations -> observations.withRestart(command.node(), result);
+    }
+
+    private UnaryOperator<OperationObservations> check(Action.CheckNode command, Instant requestedAt) {
+        NodeId node = command.node();
+        try {
+            ProbeResult result = probes.check(command);
+            return result.outcome().isSuccess()
+                    ? observations -> observations.withChecks(
+                            node, observations.checksOf(node).withSuccess(requestedAt))
+                    : observations -> observations.withChecks(
+                            node, observations.checksOf(node).withFailure(result.outcome() + " " + result.detail()));
+        } catch (RestClientException e) {
+            // No check was performed, so the earlier results remain valid and the step keeps waiting.
+            String failure = "no observer responded: " + CallFailures.describe(e);
+            return observations ->
+                    observations.withChecks(node, observations.checksOf(node).withSkippedCheck(failure));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.holdfast.failover.maintenance;
+
+import dev.holdfast.api.NodeProbeApi;
+import dev.holdfast.api.NodesApi;
+import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.gateway.GatewayNodesApi;
+import dev.holdfast.client.HttpClients;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.failover.primary.api.FailoverCommands;
+import dev.holdfast.platform.operation.OperationEngine;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.operation.OperationId;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.client.RestClient;
+
+/** Configures the beans that run operations. */
+@Configuration(proxyBeanMethods = false)
+@Import(ServiceDiscoveryConfiguration.class)
+@EnableConfigurationProperties({OperationSettings.class, AccessSettings.class})
+class OperationConfiguration {
+
+    /** Uses one virtual thread per call. The total number of running steps bounds the thread count. */
+    @Bean(destroyMethod = "shutdownNow")
+    ExecutorService operationCalls() {
+        return Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("operation-call-", 0).factory());
+    }
+
+    @Bean
+    ActionExecutor actionExecutor(
+            RestClient.Builder builder,
+            OperationSettings settings,
+            ServiceDirectory services,
+            AccessSettings access,
+            ExecutorService operationCalls,
+            FailoverCommands failoverCommands,
+            MeterRegistry meters) {
+        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
+        return new ActionExecutor(
+                new ActionExecutor.Clients(
+                        new AdminStateClient(clients.replicatedClient(
+                                NodesApi.class, services.addresses(ServiceId.REGION), settings.callTimeout())),
+                        new NodeProbeClient(checkTimeout -> clients.replicatedClient(
+                                NodeProbeApi.class,
+                                services.addresses(ServiceId.HEALTH),
+                                checkTimeout.plus(settings.callTimeout()))),
+                        clients.clientsByAddress(
+                                GatewayNodesApi.class, services.addresses(ServiceId.GATEWAYS), settings.callTimeout()),
+                        new RestartHookClient(clients::unauthenticatedClient),
+                        failoverCommands::submit),
+                settings.timings(),
+                operationCalls,
+                System::nanoTime,
+                meters);
+    }
+
+    @Bean
+    Controller<OperationId> operationController(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            ActionExecutor actions,
+            OperationSettings settings) {
+        OperationEngine engine = new OperationEngine(
+                runtime,
+                () -> replica.state().revision(),
+                new OperationEngine.Options("failover-service", settings.tickInterval(), settings.resumeGrace()),
+                actions.handlers(settings.toTimeouts()));
+        Controller<OperationId> controller = runtime.newController(
+                new ControllerOptions("operations", 2, settings.leaseTimeToLive(), settings.retryDelay()), engine);
+        replica.onChange(_ -> controller.wakeAll());
+        return controller;
+    }
+}

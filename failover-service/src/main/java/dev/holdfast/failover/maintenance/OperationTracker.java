@@ -1,0 +1,84 @@
+package dev.holdfast.failover.maintenance;
+
+import dev.holdfast.failover.maintenance.decision.Action;
+import dev.holdfast.failover.maintenance.decision.NodeOperationRules;
+import dev.holdfast.failover.maintenance.decision.OperationObservations;
+import dev.holdfast.failover.maintenance.decision.OperationSnapshot;
+import dev.holdfast.failover.maintenance.decision.OperationTimeouts;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.operation.OperationHandler;
+import dev.holdfast.platform.operation.OperationRules;
+import dev.holdfast.platform.operation.StepGraph;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+
+/** Handles one node operation on this replica, and keeps the results of its actions in memory. Thread-safe. */
+final class OperationTracker implements OperationHandler<Action> {
+
+    private final OperationId operation;
+    private final String startedBy;
+    private final Map<Object, Long> notBefore = new HashMap<>();
+    private final Map<Object, Boolean> inFlight = new HashMap<>();
+    private final AtomicReference<OperationObservations> observations =
+            new AtomicReference<>(OperationObservations.NONE);
+    private final ActionExecutor actions;
+    private final OperationTimeouts timeouts;
+
+    OperationTracker(Operation operation, ActionExecutor actions, OperationTimeouts timeouts) {
+        this.operation = operation.id();
+        this.startedBy = operation.startedBy();
+        this.actions = actions;
+        this.timeouts = timeouts;
+    }
+
+    @Override
+    public OperationRules<Action> observe(StateView view, StepGraph graph) {
+        Optional<ClusterState.ClusterSnapshot> cluster =
+                graph.operation().subject().cluster().flatMap(view::clusterSnapshot);
+        return new NodeOperationRules(
+                new OperationSnapshot(cluster, actions.gatewayAddresses(), observations(), timeouts), graph);
+    }
+
+    @Override
+    public void start(Action action, Instant now) {
+        actions.start(action, this, now);
+    }
+
+    OperationId operation() {
+        return operation;
+    }
+
+    String startedBy() {
+        return startedBy;
+    }
+
+    OperationObservations observations() {
+        return observations.get();
+    }
+
+    void updateObservations(UnaryOperator<OperationObservations> update) {
+        observations.updateAndGet(update);
+    }
+
+    /** Marks the action as started and returns true, unless it is in flight or its minimum interval has not elapsed. */
+    synchronized boolean tryStart(Object action, long now, Duration minInterval) {
+        if (inFlight.containsKey(action) || now - notBefore.getOrDefault(action, now) < 0) {
+            return false;
+        }
+        inFlight.put(action, true);
+        notBefore.put(action, now + minInterval.toNanos());
+        return true;
+    }
+
+    synchronized void markFinished(Object action) {
+        inFlight.remove(action);
+    }
+}

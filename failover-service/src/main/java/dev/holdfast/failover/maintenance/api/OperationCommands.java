@@ -1,0 +1,69 @@
+package dev.holdfast.failover.maintenance.api;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.failover.maintenance.decision.OperationPlan;
+import dev.holdfast.failover.maintenance.decision.OperationSpec;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.operation.OperationDefinition;
+import dev.holdfast.platform.operation.Operations;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationSubject;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Plans and starts node operations within a store transaction, so that the checks still hold at commit.
+ * Rejections are thrown as {@link ProblemException}.
+ */
+public final class OperationCommands {
+
+    private final Supplier<UUID> ids;
+
+    public OperationCommands(Supplier<UUID> ids) {
+        this.ids = ids;
+    }
+
+    Node requireNode(StateView view, NodeId id) {
+        return view.node(id)
+                .orElseThrow(() -> new ProblemException(ProblemCode.NODE_NOT_FOUND, "Node " + id + " does not exist."));
+    }
+
+    Cluster requireCluster(StateView view, ClusterId id) {
+        return view.cluster(id)
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + id + " does not exist."));
+    }
+
+    /** Starts the operation. A reconciler picks it up as soon as the transaction commits. */
+    public Operation start(StateChange change, ClusterId cluster, OperationSpec spec, String caller) {
+        ClusterState.ClusterSnapshot clusterSnapshot = change.clusterSnapshot(cluster)
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
+        List<String> locks = OperationSpec.locks(cluster);
+        // Checked before planning, because another operation is the likely reason why a plan is rejected.
+        Operations.requireUnlocked(change, locks);
+        return switch (OperationPlan.of(spec, clusterSnapshot)) {
+            case OperationPlan.Rejected rejected ->
+                throw new ProblemException(rejected.code(), rejected.detail(), rejected.errors());
+            case OperationPlan.Ready ready -> {
+                OperationDefinition definition = new OperationDefinition(
+                        spec.type().name(),
+                        OperationSubject.of(cluster, spec.node()),
+                        locks,
+                        spec.parameters().asMap(),
+                        ready.steps());
+                yield Operations.start(change, new OperationId(ids.get()), definition, Optional.empty(), caller);
+            }
+        };
+    }
+}

@@ -1,0 +1,36 @@
+package dev.holdfast.failover.maintenance.api;
+
+import dev.holdfast.failover.maintenance.decision.OperationType;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.store.operation.Operation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The plan of an operation, returned by a dry run.
+ *
+ * @param steps the steps in the order in which they would start
+ */
+public record OperationPlanView(
+        OperationType type,
+        ClusterId cluster,
+        Optional<NodeId> node,
+        Map<String, Object> parameters,
+        List<PlannedStep> steps) {
+
+    /** One step of a plan. */
+    public record PlannedStep(String kind, Optional<NodeId> node) {}
+
+    static OperationPlanView of(Operation planned) {
+        return new OperationPlanView(
+                OperationType.valueOf(planned.type()),
+                planned.subject().cluster().orElseThrow(),
+                planned.subject().node(),
+                planned.parameters(),
+                planned.steps().stream()
+                        .map(step -> new PlannedStep(step.kind(), step.node()))
+                        .toList());
+    }
+}

@@ -1,0 +1,78 @@
+package dev.holdfast.failover.maintenance.api;
+
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.operation.Operations;
+import dev.holdfast.platform.store.operation.Operation;
+import dev.holdfast.platform.store.operation.OperationId;
+import dev.holdfast.platform.store.operation.OperationState;
+import dev.holdfast.platform.store.operation.StepState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The API representation of an operation.
+ *
+ * @param progressPercent the percentage of completed steps
+ * @param cancellable whether a cancellation request would currently be accepted
+ */
+public record OperationView(
+        OperationId id,
+        String type,
+        Optional<ClusterId> cluster,
+        Optional<NodeId> node,
+        OperationState state,
+        int progressPercent,
+        boolean cancellable,
+        Map<String, Object> parameters,
+        List<Step> steps,
+        String startedBy,
+        Instant startedAt,
+        Optional<Instant> endedAt,
+        Optional<String> outcome,
+        Revision version) {
+
+    /** One step of an operation. */
+    public record Step(
+            String kind,
+            Optional<NodeId> node,
+            StepState state,
+            Optional<Instant> startedAt,
+            Optional<Instant> endedAt,
+            String detail) {}
+
+    public static OperationView of(Operation operation) {
+        long done = operation.steps().stream()
+                .filter(step -> step.state() == StepState.SUCCEEDED || step.state() == StepState.SKIPPED)
+                .count();
+        int progress = operation.steps().isEmpty()
+                ? 100
+                : (int) (100 * done / operation.steps().size());
+        return new OperationView(
+                operation.id(),
+                operation.type(),
+                operation.subject().cluster(),
+                operation.subject().node(),
+                operation.state(),
+                progress,
+                Operations.isCancellable(operation),
+                operation.parameters(),
+                operation.steps().stream()
+                        .map(step -> new Step(
+                                step.kind(),
+                                step.node(),
+                                step.state(),
+                                step.startedAt(),
+                                step.endedAt(),
+                                step.detail()))
+                        .toList(),
+                operation.startedBy(),
+                operation.startedAt(),
+                operation.endedAt(),
+                operation.outcome(),
+                operation.version());
+    }
+}

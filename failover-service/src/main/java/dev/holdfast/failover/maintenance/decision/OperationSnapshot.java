@@ -1,0 +1,22 @@
+package dev.holdfast.failover.maintenance.decision;
+
+import dev.holdfast.model.state.ClusterState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The inputs of the rules for node operations.
+ *
+ * @param cluster empty if the cluster has been deleted
+ * @param gateways the addresses of all gateways
+ */
+public record OperationSnapshot(
+        Optional<ClusterState.ClusterSnapshot> cluster,
+        List<String> gateways,
+        OperationObservations observations,
+        OperationTimeouts timeouts) {
+
+    public OperationSnapshot {
+        gateways = List.copyOf(gateways);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.holdfast.failover.maintenance.decision;
+
+import dev.holdfast.api.problem.FieldError;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.failover.maintenance.decision.OperationPlan.Ready;
+import dev.holdfast.failover.maintenance.decision.OperationPlan.Rejected;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.store.operation.OperationStep;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Plans the restart of one or all PostgreSQL servers of a cluster: standbys first, the primary last. */
+final class PostgresRestartPlanner {
+
+    private PostgresRestartPlanner() {}
+
+    static OperationPlan plan(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
+        ClusterId cluster = clusterSnapshot.cluster().id();
+        if (clusterSnapshot.cluster().settings().postgresql().isEmpty()) {
+            return Rejected.of(
+                    ProblemCode.WRONG_KIND_OF_CLUSTER,
+                    "%s is not a PostgreSQL cluster; use rolling-restart to restart its nodes by hook or manually."
+                            .formatted(cluster));
+        }
+        if (spec.parameters().maxUnavailable().orElse(1) > 1) {
+            return new Rejected(
+                    ProblemCode.VALIDATION_FAILED,
+                    "The servers of a PostgreSQL cluster are restarted one at a time.",
+                    List.of(new FieldError("maxUnavailable", "must be 1 for a PostgreSQL cluster; omit it")));
+        }
+        ReplicationStatus replicationStatus = ReplicationStatus.of(clusterSnapshot);
+        if (replicationStatus.record().isEmpty()) {
+            return Rejected.of(
+                    ProblemCode.CLUSTER_NOT_READY,
+                    "%s has no primary yet; see GET /api/v1/clusters/%s/explain for the reason."
+                            .formatted(cluster, cluster));
+        }
+        List<Node> nodes = nodesToRestart(spec, clusterSnapshot).stream()
+                .sorted(Comparator.comparing(node -> replicationStatus.isPrimary(node.id())))
+                .toList();
+        if (nodes.isEmpty()) {
+            return Rejected.of(
+                    ProblemCode.CLUSTER_NOT_READY,
+                    "%s has no enabled node to restart; list nodes in \"nodes\" to restart them anyway."
+                            .formatted(cluster));
+        }
+        Node first = nodes.getFirst();
+        if (!replicationStatus.canStop(first.id(), spec.parameters().force())) {
+            return Rejected.of(
+                    ProblemCode.CLUSTER_NOT_READY,
+                    ("PostgreSQL on %s cannot be stopped safely now: %s. Wait, restore other standbys, or retry"
+                                    + " with force=true and a reason if writes may block while a standby restarts.")
+                            .formatted(first.id(), replicationStatus.describe()));
+        }
+        List<OperationStep> steps = new ArrayList<>();
+        for (Node node : nodes) {
+            boolean switchOver = replicationStatus.isPrimary(node.id())
+                    && spec.parameters().primary().orElse(PrimaryRestart.SWITCHOVER) == PrimaryRestart.SWITCHOVER;
+            List<StepKind> kinds = Stream.of(
+                            StepKind.AWAIT_STANDBYS,
+                            StepKind.SWITCH_OVER,
+                            StepKind.RESTART_SERVER,
+                            StepKind.AWAIT_REPLICATION)
+                    .filter(kind -> switchOver || kind != StepKind.SWITCH_OVER)
+                    .toList();
+            steps.addAll(StepKind.sequence(node.id(), kinds));
+        }
+        return new Ready(steps);
+    }
+
+    private static List<Node> nodesToRestart(OperationSpec spec, ClusterState.ClusterSnapshot clusterSnapshot) {
+        return spec.type() == OperationType.ROLLING_RESTART
+                ? RestartOrder.of(clusterSnapshot, Set.copyOf(spec.parameters().nodes()))
+                : clusterSnapshot.nodes().stream()
+                        .filter(node -> spec.node().filter(node.id()::equals).isPresent())
+                        .toList();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.holdfast.failover.maintenance.decision;
+
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodePhase;
+
+/** Determines which nodes of a cluster are serving and how many must remain in service. */
+final class ServingCapacity {
+
+    private ServingCapacity() {}
+
+    static boolean isEnabled(Node node) {
+        return node.adminState() == AdminState.ENABLED;
+    }
+
+    /**
+     * Returns whether the node is back in service. This includes a node of weight 0, although it receives no traffic.
+     */
+    static boolean isReady(ClusterState.ClusterSnapshot clusterSnapshot, Node node) {
+        return isEnabled(node)
+                && node.phase(clusterSnapshot.cluster().settings(), clusterSnapshot.healthOf(node.id()))
+                        == NodePhase.SERVING
+                && clusterSnapshot.healthOf(node.id()).map(NodeHealth::routable).orElse(false);
+    }
+
+    /** Returns how many nodes other than {@code node} serve traffic. */
+    static long peersInService(ClusterState.ClusterSnapshot clusterSnapshot, Node node) {
+        return clusterSnapshot.nodes().stream()
+                .filter(peer -> !peer.id().equals(node.id()) && clusterSnapshot.takesTraffic(peer))
+                .count();
+    }
+
+    static long peersNeeded(ClusterState.ClusterSnapshot clusterSnapshot, Node node, OperationParameters parameters) {
+        return peersNeeded(clusterSnapshot.takesTraffic(node), trafficNodeCount(clusterSnapshot), parameters);
+    }
+
+    /**
+     * Returns how many other nodes must serve traffic before a node may be taken out of service: at least one if it
+     * serves traffic itself, and all but {@code maxUnavailable} in a rolling restart. Zero if forced.
+     *
+     * @param trafficNodeCount the number of nodes that have a share of the traffic
+     */
+    static long peersNeeded(boolean takesTraffic, long trafficNodeCount, OperationParameters parameters) {
+        if (parameters.force()) {
+            return 0;
+        }
+        long byBudget =
+                parameters.maxUnavailable().map(max -> trafficNodeCount - max).orElse(0L);
+        long byLastNodeRule = takesTraffic ? 1 : 0;
+        return Math.max(byBudget, byLastNodeRule);
+    }
+
+    /**
+     * Counts the nodes that have a share of the traffic, which excludes inactive spares and nodes that are turned off.
+     */
+    static long trafficNodeCount(ClusterState.ClusterSnapshot clusterSnapshot) {
+        return clusterSnapshot.nodes().stream()
+                .filter(node -> node.weight() > 0
+                        && !clusterSnapshot.isInactiveSpare(node)
+                        && !clusterSnapshot.isInDisabledRegion(node))
+                .count();
+    }
+}

@@ -1,6 +1,0 @@
-package dev.holdfast.failover.operation;
-
-import dev.holdfast.platform.store.operation.StepState;
-
-/** A way in which a running step of one kind ends. */
-record StepTransition(StepKind kind, StepGuard guard, StepState to, String reason) {}

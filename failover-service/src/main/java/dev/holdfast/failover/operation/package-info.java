@@ -1,5 +1,0 @@
-/** Pure decision logic for cluster operations, without clock access or I/O. */
-@NullMarked
-package dev.holdfast.failover.operation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,459 @@
+package dev.holdfast.failover.primary.api;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.api.replication.PrimaryView;
+import dev.holdfast.api.replication.ReplicationView;
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.failover.agent.NodeAddresses;
+import dev.holdfast.failover.primary.PrimaryDecision;
+import dev.holdfast.failover.primary.PrimaryDecisionInput;
+import dev.holdfast.failover.primary.PrimaryJournal;
+import dev.holdfast.failover.primary.ReplicationLag;
+import dev.holdfast.failover.promotion.BootstrapDecision;
+import dev.holdfast.failover.promotion.FailoverDecider;
+import dev.holdfast.failover.promotion.FailoverDecision;
+import dev.holdfast.failover.promotion.HookPlanner;
+import dev.holdfast.failover.promotion.model.AgentReport;
+import dev.holdfast.failover.promotion.model.FailoverReadiness;
+import dev.holdfast.failover.promotion.model.OperatorRequest;
+import dev.holdfast.failover.webhook.SyntheticAgentReports;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ScheduledSwitchover;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Handles operator requests and queries about primaries. Any replica can store a request; the replica that owns the
+ * cluster then carries it out. Rejections are returned to clients as problem responses.
+ */
+public final class FailoverCommands {
+
+    /** Limits how far ahead a switchover can be scheduled, because operators would forget an older plan. */
+    private static final Duration MAX_SCHEDULE_AHEAD = Duration.ofDays(30);
+
+    private final ClusterStateStore store;
+    private final ClusterAgentClient agents;
+    private final FailoverDecider decider = new FailoverDecider();
+
+    public FailoverCommands(ClusterStateStore store, ClusterAgentClient agents) {
+        this.store = store;
+        this.agents = agents;
+    }
+
+    /**
+     * Returns the cluster's primary.
+     *
+     * @throws ProblemException if the cluster does not exist or has no primary
+     */
+    public static ClusterPrimary requirePrimary(StateView view, ClusterId cluster) {
+        return requireActivePassiveCluster(view, cluster)
+                .primary()
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.NO_PRIMARY,
+                        "Cluster " + cluster + " has no primary yet; see GET /api/v1/clusters/" + cluster
+                                + "/explain for the reason."));
+    }
+
+    /**
+     * Returns the cluster.
+     *
+     * @throws ProblemException if it does not exist or is not active-passive
+     */
+    static ClusterState.ClusterSnapshot requireActivePassiveCluster(StateView view, ClusterId cluster) {
+        ClusterState.ClusterSnapshot clusterSnapshot = view.clusterSnapshot(cluster)
+                .orElseThrow(() ->
+                        new ProblemException(ProblemCode.CLUSTER_NOT_FOUND, "Cluster " + cluster + " does not exist."));
+        if (clusterSnapshot.cluster().settings().failoverPolicy().isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.NO_PRIMARY, "Cluster " + cluster + " has no primary because it is not active-passive.");
+        }
+        return clusterSnapshot;
+    }
+
+    /**
+     * Returns the cluster.
+     *
+     * @throws ProblemException if it is not a PostgreSQL cluster
+     */
+    static ClusterState.ClusterSnapshot requirePostgresCluster(StateView view, ClusterId cluster) {
+        ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
+        if (clusterSnapshot.cluster().settings().postgresql().isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.WRONG_KIND_OF_CLUSTER, "Cluster " + cluster + " is not a PostgreSQL cluster.");
+        }
+        return clusterSnapshot;
+    }
+
+    /** Queries the agents of the cluster. This can be slow, so call it outside of store transactions. */
+    public ClusterAgentClient.StatusResponses queryAgents(ClusterId cluster) {
+        ClusterState.ClusterSnapshot clusterSnapshot = store.read(view -> requireActivePassiveCluster(view, cluster));
+        // Leave half of the freshness period for the decision that uses the reports.
+        Duration timeout = clusterSnapshot
+                .cluster()
+                .settings()
+                .failoverPolicy()
+                .orElseThrow()
+                .timing()
+                .freshness()
+                .dividedBy(2);
+        return agents.queryStatus(NodeAddresses.of(clusterSnapshot.nodes()), timeout);
+    }
+
+    /** The nodes of a webhook cluster cannot be queried, so their reports are derived from the store. */
+    private Map<NodeId, AgentReport> agentReports(
+            ClusterState.ClusterSnapshot clusterSnapshot, ClusterAgentClient.StatusResponses responses) {
+        if (clusterSnapshot.cluster().settings().webhook().isEmpty()) {
+            return agents.toDecisionReports(responses);
+        }
+        return clusterSnapshot
+                .primary()
+                .map(requirePrimary -> SyntheticAgentReports.fromRecord(clusterSnapshot, requirePrimary.record()))
+                .orElse(Map.of());
+    }
+
+    /** The result of a request: the resulting primary state and the rejection, if any. */
+    public record Outcome(ClusterPrimary requirePrimary, Optional<Rejection> rejection, List<String> warnings) {
+
+        Outcome(ClusterPrimary requirePrimary, Optional<Rejection> rejection) {
+            this(requirePrimary, rejection, List.of());
+        }
+
+        static Outcome accepted(ClusterPrimary requirePrimary) {
+            return new Outcome(requirePrimary, Optional.empty());
+        }
+    }
+
+    /**
+     * An operator request whose epoch may still be unresolved.
+     *
+     * @param epoch the epoch that the operator expects; empty for the current one
+     * @param factory creates the request for the resolved epoch
+     */
+    public record RequestTemplate(Optional<Long> epoch, LongFunction<OperatorRequest> factory) {}
+
+    /**
+     * Applies the request, or rejects it without other changes. Both outcomes are journaled.
+     *
+     * @throws ProblemException if the target is not a node of the cluster
+     */
+    public Outcome applyRequest(
+            StateChange change,
+            ClusterId cluster,
+            ClusterAgentClient.StatusResponses responses,
+            RequestTemplate template) {
+        ClusterPrimary stored = requirePrimary(change, cluster);
+        ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(change, cluster);
+        OperatorRequest request = template.factory()
+                .apply(template.epoch().orElse(stored.record().fencingToken().epoch()));
+        request.promotionTarget().ifPresent(target -> requireMember(clusterSnapshot, target));
+        PrimaryDecisionInput input = PrimaryDecisionInput.of(
+                        change, clusterSnapshot, agentReports(clusterSnapshot, responses))
+                .withRequest(request);
+        FailoverDecision decision = decider.decide(input.toSnapshot(stored));
+        boolean isStaleRecord = decision.rejection()
+                .filter(rejection -> rejection.code() == Rejection.Code.STALE_RECORD)
+                .isPresent();
+        if (isStaleRecord && request instanceof OperatorRequest.AcknowledgeFlapping) {
+            return adoptCurrentPrimary(change, stored, input, request.operator());
+        }
+        if (decision.rejection().isPresent()) {
+            // Any other pending transition is left to the replica that owns the cluster.
+            PrimaryJournal.recordRejection(change, stored, decision, request.operator());
+            return new Outcome(stored, decision.rejection());
+        }
+        return new Outcome(
+                decision.hasChanges() ? PrimaryJournal.store(change, stored, decision, request.operator()) : stored,
+                Optional.empty(),
+                decider.warnings(input.toSnapshot(stored)));
+    }
+
+    /** Replaces a stale record. The operator has confirmed that no other control plane manages the cluster. */
+    private static Outcome adoptCurrentPrimary(
+            StateChange change, ClusterPrimary stored, PrimaryDecisionInput input, String operator) {
+        return switch (input.decideAdoption()) {
+            case BootstrapDecision.Adopt adopt ->
+                // Any failover that was running in the stale record has ended.
+                Outcome.accepted(PrimaryJournal.recordBootstrap(
+                        change,
+                        stored.with(adopt.record()).withHooks(stored.hooks().withoutActiveFailover()),
+                        operator));
+            case BootstrapDecision.Wait waiting -> {
+                Rejection rejection = new Rejection(Rejection.Code.STALE_RECORD, waiting.reason());
+                PrimaryJournal.recordEvent(change, stored, EventType.FAILOVER_REJECTED, operator, rejection.toString());
+                yield new Outcome(stored, Optional.of(rejection));
+            }
+            case BootstrapDecision.Create create ->
+                throw new IllegalStateException("Adopting a primary must not create a database: " + create);
+            case BootstrapDecision.Start start ->
+                throw new IllegalStateException("Adopting a primary must not start a database: " + start);
+        };
+    }
+
+    /**
+     * Applies a request from an internal caller. A rejection is returned but not journaled, because the caller retries.
+     */
+    public Optional<Rejection> submit(ClusterId cluster, OperatorRequest request) {
+        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        Function<StateChange, Outcome> work = change -> applyRequest(
+                change, cluster, responses, new RequestTemplate(Optional.of(request.epoch()), epoch -> request));
+        Optional<Rejection> rejected = store.dryRun(work).rejection();
+        return rejected.isPresent() ? rejected : store.change(work).rejection();
+    }
+
+    /**
+     * Checks that the node belongs to the PostgreSQL cluster.
+     *
+     * @throws ProblemException if it does not
+     */
+    static void requirePostgresNode(StateView view, ClusterId cluster, NodeId node) {
+        if (requirePostgresCluster(view, cluster).nodes().stream().map(Node::id).noneMatch(node::equals)) {
+            throw new ProblemException(
+                    ProblemCode.NODE_NOT_FOUND, "Node " + node + " does not exist in cluster " + cluster + ".");
+        }
+    }
+
+    private static void requireMember(ClusterState.ClusterSnapshot clusterSnapshot, NodeId target) {
+        List<NodeId> nodes = clusterSnapshot.nodes().stream().map(Node::id).toList();
+        if (!nodes.contains(target)) {
+            throw ProblemException.ofField(
+                    ProblemCode.VALIDATION_FAILED,
+                    "target",
+                    "must be a node of cluster " + clusterSnapshot.cluster().id() + ": "
+                            + nodes.stream().map(NodeId::value).collect(Collectors.joining(", ")) + " (got " + target
+                            + ")");
+        }
+    }
+
+    /**
+     * Schedules a switchover or rejects it. Both outcomes are journaled.
+     *
+     * @throws ProblemException if the time or the target is invalid
+     */
+    public static Outcome scheduleSwitchover(
+            StateChange change, ClusterId cluster, SwitchoverRequest request, String caller) {
+        ClusterPrimary stored = requirePrimary(change, cluster);
+        Instant at = request.at().orElseThrow();
+        if (!at.isAfter(change.now()) || at.isAfter(change.now().plus(MAX_SCHEDULE_AHEAD))) {
+            throw ProblemException.ofField(
+                    ProblemCode.VALIDATION_FAILED,
+                    "at",
+                    "must be in the future and at most " + MAX_SCHEDULE_AHEAD.toDays() + " days after the current time "
+                            + change.now() + " (got " + at + ")");
+        }
+        request.target().ifPresent(target -> requireMember(requireActivePassiveCluster(change, cluster), target));
+        Optional<Rejection> rejected = scheduleRejection(stored, request);
+        if (rejected.isPresent()) {
+            PrimaryJournal.recordEvent(
+                    change,
+                    stored,
+                    EventType.FAILOVER_REJECTED,
+                    caller,
+                    rejected.get().toString());
+            return new Outcome(stored, rejected);
+        }
+        ScheduledSwitchover scheduled = new ScheduledSwitchover(
+                at,
+                stored.record().primaryState().primary(),
+                request.target(),
+                caller,
+                request.reason().orElse(""));
+        PrimaryJournal.recordEvent(
+                change,
+                stored,
+                EventType.SWITCHOVER_SCHEDULED,
+                caller,
+                caller + " scheduled a switchover from " + scheduled.from() + " to "
+                        + scheduled.target().map(NodeId::value).orElse("the best standby") + " for " + at
+                        + (scheduled.reason().isBlank() ? "" : ": " + scheduled.reason()));
+        return Outcome.accepted(change.put(stored.withScheduled(Optional.of(scheduled))));
+    }
+
+    private static Optional<Rejection> scheduleRejection(ClusterPrimary stored, SwitchoverRequest request) {
+        long epoch = stored.record().fencingToken().epoch();
+        if (request.epoch().filter(requested -> requested != epoch).isPresent()) {
+            return Optional.of(new Rejection(
+                    Rejection.Code.STALE_EPOCH,
+                    "the request is for epoch " + request.epoch().get() + ", but the current epoch is " + epoch));
+        }
+        if (request.target().equals(Optional.of(stored.record().primaryState().primary()))) {
+            return Optional.of(new Rejection(
+                    Rejection.Code.NO_CANDIDATE, stored.record().primaryState().primary() + " is already the primary"));
+        }
+        return stored.scheduled()
+                .map(other -> new Rejection(
+                        Rejection.Code.OPERATION_IN_PROGRESS,
+                        other.by() + " has already scheduled a switchover for " + other.at()
+                                + "; cancel it with POST /switchover/cancel"));
+    }
+
+    /** Cancels the scheduled switchover. */
+    static Outcome cancelScheduledSwitchover(StateChange change, ClusterId cluster, String caller) {
+        ClusterPrimary stored = requirePrimary(change, cluster);
+        Optional<ScheduledSwitchover> scheduled = stored.scheduled();
+        if (scheduled.isEmpty()) {
+            Rejection rejection = new Rejection(
+                    Rejection.Code.NO_FAILOVER_IN_PROGRESS,
+                    "no switchover is scheduled; use POST /failover/cancel for one that has started");
+            PrimaryJournal.recordEvent(change, stored, EventType.FAILOVER_REJECTED, caller, rejection.toString());
+            return new Outcome(stored, Optional.of(rejection));
+        }
+        PrimaryJournal.recordEvent(
+                change,
+                stored,
+                EventType.SWITCHOVER_UNSCHEDULED,
+                caller,
+                caller + " canceled the switchover scheduled for "
+                        + scheduled.get().at());
+        return Outcome.accepted(change.put(stored.withScheduled(Optional.empty())));
+    }
+
+    /** Pauses automatic failover until {@link #resume}. A running failover continues. */
+    public static Outcome pause(StateChange change, ClusterId cluster, String caller, String reason) {
+        ClusterPrimary stored = requirePrimary(change, cluster);
+        PrimaryJournal.recordEvent(
+                change, stored, EventType.FAILOVER_PAUSED, caller, caller + " paused automatic failover: " + reason);
+        return Outcome.accepted(
+                change.put(stored.withPaused(Optional.of(new ClusterPrimary.Pause(caller, reason, change.now())))));
+    }
+
+    public static Outcome resume(StateChange change, ClusterId cluster, String caller) {
+        ClusterPrimary stored = requirePrimary(change, cluster);
+        if (stored.paused().isEmpty()) {
+            return Outcome.accepted(stored);
+        }
+        PrimaryJournal.recordEvent(
+                change, stored, EventType.FAILOVER_RESUMED, caller, caller + " resumed automatic failover");
+        return Outcome.accepted(change.put(stored.withPaused(Optional.empty())));
+    }
+
+    ReplicationView queryReplication(ClusterId cluster) {
+        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        return store.read(view -> {
+            ClusterState.ClusterSnapshot clusterSnapshot = requirePostgresCluster(view, cluster);
+            NodeId primary =
+                    requirePrimary(view, cluster).record().primaryState().primary();
+            Map<NodeId, Long> lags = ReplicationLag.bytesByStandby(flushLsns(responses), primary);
+            List<ReplicationView.Standby> standbys = clusterSnapshot.nodes().stream()
+                    .filter(node -> !node.id().equals(primary))
+                    .map(node -> new ReplicationView.Standby(
+                            node.id(),
+                            node.region(),
+                            Optional.ofNullable(lags.get(node.id())),
+                            Optional.ofNullable(responses.reports().get(node.id()))
+                                    .flatMap(report -> report.upstream())
+                                    .isPresent()))
+                    .toList();
+            RegionId region = clusterSnapshot.nodes().stream()
+                    .filter(node -> node.id().equals(primary))
+                    .map(Node::region)
+                    .findFirst()
+                    .orElseThrow(() -> new ProblemException(
+                            ProblemCode.NO_PRIMARY,
+                            "The primary of cluster " + cluster + " is no longer one of its nodes."));
+            return new ReplicationView(cluster, primary, region, standbys);
+        });
+    }
+
+    private static Map<NodeId, Lsn> flushLsns(ClusterAgentClient.StatusResponses responses) {
+        Map<NodeId, Lsn> flushed = new HashMap<>();
+        responses
+                .reports()
+                .forEach((node, report) ->
+                        report.position().ifPresent(position -> flushed.put(node, position.flushed())));
+        return flushed;
+    }
+
+    FailoverReadiness assessReadiness(ClusterId cluster) {
+        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        return store.read(view -> {
+            ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
+            return decider.readiness(
+                    PrimaryDecisionInput.of(view, clusterSnapshot, agentReports(clusterSnapshot, responses))
+                            .toSnapshot(requirePrimary(view, cluster)));
+        });
+    }
+
+    public ExplanationView explain(ClusterId cluster) {
+        ClusterAgentClient.StatusResponses responses = queryAgents(cluster);
+        return store.read(view -> {
+            ClusterState.ClusterSnapshot clusterSnapshot = requireActivePassiveCluster(view, cluster);
+            PrimaryDecisionInput input =
+                    PrimaryDecisionInput.of(view, clusterSnapshot, agentReports(clusterSnapshot, responses));
+            return clusterSnapshot
+                    .primary()
+                    .map(requirePrimary -> explain(
+                            PrimaryView.of(view.globalPause(), requirePrimary), input, requirePrimary, responses))
+                    .orElseGet(() -> explainBootstrap(input, responses));
+        });
+    }
+
+    private ExplanationView explain(
+            PrimaryView primaryView,
+            PrimaryDecisionInput input,
+            ClusterPrimary requirePrimary,
+            ClusterAgentClient.StatusResponses responses) {
+        PrimaryDecision primaryDecision = PrimaryDecision.decide(decider, requirePrimary, input);
+        FailoverDecision decision = primaryDecision.decision();
+        return new ExplanationView(
+                Optional.of(primaryView),
+                requirePrimary.record().phase().description(),
+                input.healthVerdict(requirePrimary.record().primaryState().primary()),
+                Stream.concat(
+                                decision.events().stream().map(event -> event.message()),
+                                describePendingHooks(requirePrimary).stream())
+                        .toList(),
+                primaryDecision.commands(input.policy()).stream()
+                        .map(Object::toString)
+                        .toList(),
+                decision.blockedReason(),
+                decider.automaticFailoverRejection(input.toSnapshot(requirePrimary)),
+                responses.errors(),
+                responses.reports());
+    }
+
+    private static Optional<String> describePendingHooks(ClusterPrimary requirePrimary) {
+        return HookPlanner.shouldDeferCommands(requirePrimary.record(), requirePrimary.hooks())
+                ? Optional.of("The switchover is waiting for hooks: "
+                        + requirePrimary.hooks().runs().stream()
+                                .map(HookRun::hook)
+                                .collect(Collectors.joining(", ")))
+                : Optional.empty();
+    }
+
+    private static ExplanationView explainBootstrap(
+            PrimaryDecisionInput input, ClusterAgentClient.StatusResponses responses) {
+        BootstrapDecision bootstrapDecision = input.decideBootstrap();
+        return new ExplanationView(
+                Optional.empty(),
+                "the cluster has not been bootstrapped yet",
+                HealthStatus.UNKNOWN,
+                List.of(bootstrapDecision.toString()),
+                bootstrapDecision.command().map(Object::toString).stream().toList(),
+                Optional.empty(),
+                Optional.empty(),
+                responses.errors(),
+                responses.reports());
+    }
+}

@@ -1,0 +1,38 @@
+package dev.holdfast.failover.primary.api;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.id.NodeId;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * The options of a manual failover.
+ *
+ * @param target the node to promote; default: the best standby
+ * @param allowDataLoss promote even without proof that no acknowledged write is lost; requires the admin scope and a
+ *     reason; default false
+ * @param reason recorded in the journal
+ * @param epoch the request is rejected in any other epoch; default: the current epoch
+ */
+public record FailoverRequest(
+        Optional<NodeId> target,
+        Boolean allowDataLoss,
+        Optional<
+                        @Size(max = MAX_REASON_LENGTH)
+                        @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+                reason,
+        Optional<@Min(1) Long> epoch) {
+
+    static final int MAX_REASON_LENGTH = 1000;
+
+    static final FailoverRequest EMPTY =
+            new FailoverRequest(Optional.empty(), false, Optional.empty(), Optional.empty());
+
+    public FailoverRequest {
+        allowDataLoss = requireNonNullElse(allowDataLoss, false);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.holdfast.failover.primary.api;
+
+import dev.holdfast.failover.agent.ClusterAgentClient;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.PostgresSettings;
+import dev.holdfast.model.postgres.NodeParameters;
+import dev.holdfast.model.postgres.ServerParameters;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.store.ClusterStateStore;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows the rollout status of the declared PostgreSQL parameters. */
+@RestController
+@RequestMapping(path = "/api/v1/clusters/{id}", produces = MediaType.APPLICATION_JSON_VALUE)
+@Tag(name = "PostgreSQL")
+class ParametersController {
+
+    private final ClusterStateStore store;
+    private final FailoverCommands commands;
+
+    ParametersController(ClusterStateStore store, FailoverCommands commands) {
+        this.store = store;
+        this.commands = commands;
+    }
+
+    @GetMapping("/parameters")
+    @Operation(
+            operationId = "getParameterStatus",
+            summary = "Get parameter status",
+            description = "Compares the declared PostgreSQL parameters with those on each server.")
+    ParametersView parameters(@PathVariable ClusterId id) {
+        ClusterAgentClient.StatusResponses responses = commands.queryAgents(id);
+        return store.read(view -> toView(FailoverCommands.requirePostgresCluster(view, id), responses));
+    }
+
+    private static ParametersView toView(
+            ClusterState.ClusterSnapshot clusterSnapshot, ClusterAgentClient.StatusResponses responses) {
+        Map<String, String> declared = clusterSnapshot
+                .cluster()
+                .settings()
+                .postgresql()
+                .map(PostgresSettings::parameters)
+                .orElseThrow();
+        String digest = ServerParameters.digest(declared);
+        return new ParametersView(
+                clusterSnapshot.cluster().id(),
+                declared,
+                clusterSnapshot
+                        .primary()
+                        .map(ClusterPrimary::record)
+                        .flatMap(record -> record.maintenanceTasks().rollout()),
+                clusterSnapshot.nodes().stream()
+                        .map(Node::id)
+                        .sorted()
+                        .map(node -> nodeStatus(node, digest, responses))
+                        .toList());
+    }
+
+    private static ParametersView.NodeParameterStatus nodeStatus(
+            NodeId node, String declared, ClusterAgentClient.StatusResponses responses) {
+        Optional<NodeParameters> reported =
+                Optional.ofNullable(responses.reports().get(node)).flatMap(report -> report.parameters());
+        boolean current = reported.filter(known -> known.digest().equals(declared)
+                        && known.pendingRestart().isEmpty())
+                .isPresent();
+        return new ParametersView.NodeParameterStatus(
+                node, current, reported, Optional.ofNullable(responses.errors().get(node)));
+    }
+}

@@ -1,0 +1,17 @@
+package dev.holdfast.failover.primary.api;
+
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.GlobalPause;
+import java.util.Optional;
+
+/**
+ * The state of the global pause of automatic failover.
+ *
+ * @param paused who paused it and why; empty if it is not paused. Individual clusters can be paused separately.
+ */
+public record PauseView(Optional<ClusterPrimary.Pause> paused) {
+
+    static PauseView of(Optional<GlobalPause> pause) {
+        return new PauseView(pause.map(GlobalPause::pause));
+    }
+}

@@ -1,0 +1,30 @@
+package dev.holdfast.failover.primary.api;
+
+import dev.holdfast.api.VisibleText;
+import dev.holdfast.model.id.NodeId;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The options of a switchover.
+ *
+ * @param target the node to promote; default: the best standby
+ * @param at the start time, at most 30 days ahead; default: immediately
+ * @param reason recorded in the journal
+ * @param epoch the request is rejected in any other epoch; default: the current epoch
+ */
+public record SwitchoverRequest(
+        Optional<NodeId> target,
+        Optional<Instant> at,
+        Optional<
+                        @Size(max = FailoverRequest.MAX_REASON_LENGTH)
+                        @Pattern(regexp = VisibleText.PATTERN, message = VisibleText.MESSAGE) String>
+                reason,
+        Optional<@Min(1) Long> epoch) {
+
+    static final SwitchoverRequest EMPTY =
+            new SwitchoverRequest(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+}

@@ -1,0 +1,88 @@
+package dev.holdfast.failover.promotion.model;
+
+import dev.holdfast.model.id.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Whether an automatic failover would succeed if the primary failed now, and what could be lost.
+ *
+ * @param candidate the standby that would most likely be promoted; empty if there is none
+ * @param summary one sentence for operators
+ * @param conditions obstacles first, then warnings; empty if the status is {@code READY}
+ */
+public record FailoverReadiness(
+        Status status, DataLoss dataLoss, Optional<NodeId> candidate, String summary, List<Condition> conditions) {
+
+    public FailoverReadiness {
+        conditions = List.copyOf(conditions);
+    }
+
+    /** The overall result. */
+    public enum Status {
+        READY,
+        /** A failover would restore writes, but there are warnings. */
+        AT_RISK,
+        /** A failover would not start, or would not restore writes. */
+        NOT_READY
+    }
+
+    /** The acknowledged writes that the loss of the primary would cost. */
+    public enum DataLoss {
+        NONE,
+        /** Replication is asynchronous, so the most recent writes could be lost. */
+        POSSIBLE,
+        /** There is no evidence either way. */
+        UNKNOWN
+    }
+
+    /**
+     * An obstacle or a warning.
+     *
+     * @param blocking whether it makes the status {@code NOT_READY}
+     * @param node empty if it concerns the whole cluster
+     */
+    public record Condition(ConditionType type, boolean blocking, Optional<NodeId> node, String reason, String remedy) {
+
+        public static Condition of(ConditionType type, Optional<NodeId> node, String reason) {
+            return new Condition(type, type.blocking, node, reason, type.remedy);
+        }
+    }
+
+    /** The kinds of conditions. */
+    public enum ConditionType {
+        STALE_RECORD(
+                true, "Make sure that no other control plane manages the cluster, then POST …/failover/acknowledge."),
+        FAILOVER_IN_PROGRESS(true, "Wait, and follow its progress with GET …/primary."),
+        PAUSED(true, "POST …/failover/resume, or /api/v1/failovers/resume if all clusters are paused."),
+        NO_OBSERVER_QUORUM(true, "Restore a majority of the observers and their network path to the primary."),
+        BACKOFF(true, "Fix the cause of the aborted attempt. The next one starts automatically."),
+        FLAPPING(true, "Find out why the primary keeps failing, then POST …/failover/acknowledge."),
+        TOO_FEW_STANDBYS(true, "Restore a standby and its agent, and wait until it has caught up."),
+        NO_CANDIDATE(true, "Enable a standby, or remove its nofailover tag."),
+        LAG_ABOVE_MAXIMUM(true, "Reduce the replication lag, or raise failover.maximumLagOnFailover."),
+        NO_STANDBY_AFTER_FAILOVER(
+                true,
+                "Add or restore a standby, or set failover.onStandbyLoss to DEGRADE. After a failover, POST …/failover/degrade also restores writes."),
+        STANDBY_MISCONFIGURED(true, "Fix the fault that the reason names. The condition clears within seconds."),
+        PRIMARY_MISCONFIGURED(false, "Fix the fault that the reason names. The condition clears within seconds."),
+        DURABILITY_WEAKENED(false, "Undo the change that the reason names."),
+        STORAGE_STALLED(false, "Check the node's disks and file systems."),
+        STANDBY_UNAVAILABLE(false, "Start the node and its agent, or remove it from the cluster."),
+        REJOIN_FAILING(false, "Fix the error in the reason, or reinitialize the node."),
+        STANDBY_DELAYED(false, "Remove recovery_min_apply_delay if the node should count toward the quorum."),
+        REPLAY_BACKLOG(false, "Check the standby's disk and network, and queries that conflict with replay."),
+        LOGICAL_SLOTS_LOST(
+                false,
+                "On PostgreSQL 17 or later, create the slots with failover = true and set sync_replication_slots to on. Otherwise, recreate them after a failover.");
+
+        private final boolean blocking;
+
+        private final String remedy;
+
+        ConditionType(boolean blocking, String remedy) {
+            this.blocking = blocking;
+            this.remedy = remedy;
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.holdfast.failover.promotion.model;
+
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.policy.FailoverPolicy;
+import dev.holdfast.model.replication.PrimaryRecord;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * All inputs of a decision about a cluster's primary.
+ *
+ * @param now the time by the store's clock
+ * @param members the declared nodes
+ * @param reports the latest report of each agent that has ever responded
+ * @param verdict the observer quorum's verdict on the primary in {@code record}
+ * @param paused whether automatic failover is paused
+ * @param parameters the declared PostgreSQL parameters
+ * @param verification the result of the latest {@code Verify} command, if it belongs to this epoch
+ * @param failingSince when an UNHEALTHY primary last passed a health check; empty for any other verdict
+ * @param consistencyChecked whether the consistency check of this epoch is done or not required
+ * @param operation the operation running on the cluster, such as a rolling restart
+ */
+public record FailoverSnapshot(
+        Instant now,
+        FailoverPolicy policy,
+        PrimaryRecord record,
+        List<Member> members,
+        Map<NodeId, AgentReport> reports,
+        HealthStatus verdict,
+        boolean paused,
+        Optional<WriteVerification> verification,
+        Optional<OperatorRequest> request,
+        Map<String, String> parameters,
+        Optional<Instant> failingSince,
+        boolean consistencyChecked,
+        Optional<ActiveOperation> operation) {
+
+    /**
+     * An unfinished operation on the cluster's nodes.
+     *
+     * @param running false while it waits for an operator or is being canceled
+     */
+    public record ActiveOperation(String id, String type, String startedBy, boolean running) {}
+
+    public FailoverSnapshot {
+        members = List.copyOf(members);
+        reports = Map.copyOf(reports);
+        parameters = Map.copyOf(parameters);
+    }
+
+    /** Creates a snapshot without parameters, a pending consistency check or a running operation. */
+    public FailoverSnapshot(
+            Instant now,
+            FailoverPolicy policy,
+            PrimaryRecord record,
+            List<Member> members,
+            Map<NodeId, AgentReport> reports,
+            HealthStatus verdict,
+            boolean paused,
+            Optional<WriteVerification> verification,
+            Optional<OperatorRequest> request) {
+        this(
+                now,
+                policy,
+                record,
+                members,
+                reports,
+                verdict,
+                paused,
+                verification,
+                request,
+                Map.of(),
+                Optional.empty(),
+                true,
+                Optional.empty());
+    }
+
+    /** The result of writing a test row on the epoch's primary and reading it back. */
+    public record WriteVerification(long epoch, boolean passed, String detail) {}
+
+    public FailoverSnapshot with(PrimaryRecord next) {
+        return with(next, reports, verdict, request);
+    }
+
+    /** Returns the snapshot as it would be if the primary failed now. */
+    public FailoverSnapshot withFailedPrimary() {
+        Map<NodeId, AgentReport> others = new HashMap<>(reports);
+        others.computeIfPresent(
+                record.primaryState().primary(),
+                (node, report) -> report.with(new AgentReport.Freshness(report.age(), true)));
+        return with(record, others, HealthStatus.UNHEALTHY, request);
+    }
+
+    public FailoverSnapshot withoutRequest() {
+        return with(record, reports, verdict, Optional.empty());
+    }
+
+    private FailoverSnapshot with(
+            PrimaryRecord next,
+            Map<NodeId, AgentReport> newReports,
+            HealthStatus newVerdict,
+            Optional<OperatorRequest> newRequest) {
+        return new FailoverSnapshot(
+                now,
+                policy,
+                next,
+                members,
+                newReports,
+                newVerdict,
+                paused,
+                verification,
+                newRequest,
+                parameters,
+                failingSince,
+                consistencyChecked,
+                operation);
+    }
+}

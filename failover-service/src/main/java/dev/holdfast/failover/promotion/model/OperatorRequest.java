@@ -1,0 +1,66 @@
+package dev.holdfast.failover.promotion.model;
+
+import dev.holdfast.model.id.NodeId;
+import java.time.Duration;
+import java.util.Optional;
+
+/** A request from an operator. It applies only to the epoch that the operator has seen. */
+public sealed interface OperatorRequest {
+
+    long epoch();
+
+    String operator();
+
+    /** Returns the node to promote, if the operator named one. */
+    default Optional<NodeId> promotionTarget() {
+        return switch (this) {
+            case Failover failover -> failover.target();
+            case Switchover switchover -> switchover.target();
+            case Cancel ignored -> Optional.empty();
+            case AcknowledgeFlapping ignored -> Optional.empty();
+            case Reinitialize ignored -> Optional.empty();
+            case Restart ignored -> Optional.empty();
+            case Degrade ignored -> Optional.empty();
+        };
+    }
+
+    /** Replaces the primary regardless of its health. */
+    record Failover(long epoch, String operator, Optional<NodeId> target, boolean allowDataLoss, String reason)
+            implements OperatorRequest {}
+
+    /**
+     * Transfers the primary role without data loss and with minimal interruption.
+     *
+     * @param operation the ID of the operation that the switchover is part of, if any
+     */
+    record Switchover(long epoch, String operator, Optional<NodeId> target, String reason, Optional<String> operation)
+            implements OperatorRequest {
+
+        /** Creates a switchover that is not part of an operation. */
+        public Switchover(long epoch, String operator, Optional<NodeId> target, String reason) {
+            this(epoch, operator, target, reason, Optional.empty());
+        }
+    }
+
+    /** Cancels the running failover or switchover before any node is promoted. */
+    record Cancel(long epoch, String operator) implements OperatorRequest {}
+
+    /** Enables automatic failover again after the operator has investigated flapping or a restored store. */
+    record AcknowledgeFlapping(long epoch, String operator) implements OperatorRequest {}
+
+    /** Acknowledges commits without a standby until one has caught up. */
+    record Degrade(long epoch, String operator, String reason) implements OperatorRequest {}
+
+    /** Replaces a standby's data with a clone of the primary. */
+    record Reinitialize(long epoch, String operator, NodeId node, String reason) implements OperatorRequest {}
+
+    /**
+     * Restarts a node's server in place. Restarting the primary interrupts service.
+     *
+     * @param id identifies the restart
+     * @param timeout time after which the restart is aborted
+     * @param force restart even if commits would block meanwhile
+     */
+    record Restart(long epoch, String operator, NodeId node, String id, Duration timeout, boolean force, String reason)
+            implements OperatorRequest {}
+}

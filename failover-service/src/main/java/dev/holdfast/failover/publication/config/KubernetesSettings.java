@@ -1,0 +1,42 @@
+package dev.holdfast.failover.publication.config;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import jakarta.validation.constraints.NotNull;
+import java.time.Duration;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
+
+/**
+ * Settings for publishing endpoints to Kubernetes, in the cluster where the service runs or the one in its kubeconfig.
+ *
+ * @param enabled whether to publish to Kubernetes
+ * @param timeout the response timeout
+ */
+@ConfigurationProperties("holdfast.failover.kubernetes")
+@Validated
+record KubernetesSettings(
+        @DefaultValue("false") boolean enabled,
+
+        @DefaultValue("2s") @NotNull @DurationMin(millis = 50) @DurationMax(seconds = 30)
+        Duration timeout) {
+
+    /**
+     * Creates a client without automatic retries, because the publisher reads the current state again before it
+     * retries.
+     */
+    KubernetesClient toClient() {
+        int millis = Math.toIntExact(timeout.toMillis());
+        Config config = new ConfigBuilder(Config.autoConfigure(null))
+                .withConnectionTimeout(millis)
+                .withRequestTimeout(millis)
+                .withRequestRetryBackoffLimit(0)
+                .build();
+        return new KubernetesClientBuilder().withConfig(config).build();
+    }
+}

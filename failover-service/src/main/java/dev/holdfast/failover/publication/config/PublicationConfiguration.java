@@ -1,0 +1,97 @@
+package dev.holdfast.failover.publication.config;
+
+import dev.holdfast.failover.config.FailoverSettings;
+import dev.holdfast.failover.publication.EndpointProvider;
+import dev.holdfast.failover.publication.EndpointProviders;
+import dev.holdfast.failover.publication.PublicationQueries;
+import dev.holdfast.failover.publication.PublicationReconciler;
+import dev.holdfast.failover.publication.UnconfiguredEndpointProvider;
+import dev.holdfast.failover.publication.dns.DnsClient;
+import dev.holdfast.failover.publication.dns.DnsEndpointProvider;
+import dev.holdfast.failover.publication.kubernetes.KubernetesEndpointProvider;
+import dev.holdfast.failover.publication.kubernetes.LazyKubernetesClient;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.publication.Publication;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.store.ClusterStateStore;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Configures the beans that publish endpoints. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties({PublicationSettings.class, DnsSettings.class, KubernetesSettings.class})
+class PublicationConfiguration {
+
+    /** Does not connect until it is first used. */
+    @Bean
+    LazyKubernetesClient kubernetesClient(KubernetesSettings kubernetesSettings) {
+        return new LazyKubernetesClient(kubernetesSettings::toClient);
+    }
+
+    @Bean
+    EndpointProviders endpointProviders(
+            DnsSettings dnsSettings,
+            KubernetesSettings kubernetesSettings,
+            LazyKubernetesClient kubernetesClient,
+            ClusterStateReplica replica) {
+        Optional<DnsClient> dnsClient = dnsSettings.toServer();
+        Optional<LazyKubernetesClient> client =
+                kubernetesSettings.enabled() ? Optional.of(kubernetesClient) : Optional.empty();
+        return clusterSnapshot -> {
+            ClusterId cluster = clusterSnapshot.cluster().id();
+            Optional<Publication> publish = clusterSnapshot.cluster().settings().publish();
+            return Stream.concat(
+                            publish
+                                    .flatMap(Publication::dns)
+                                    .map(declared -> dnsProvider(cluster, declared, dnsClient, replica))
+                                    .stream(),
+                            publish
+                                    .flatMap(Publication::kubernetes)
+                                    .map(declared -> kubernetesProvider(cluster, declared, client))
+                                    .stream())
+                    .toList();
+        };
+    }
+
+    private static EndpointProvider dnsProvider(
+            ClusterId cluster, Publication.Dns declared, Optional<DnsClient> client, ClusterStateReplica replica) {
+        return client.<EndpointProvider>map(known -> new DnsEndpointProvider(cluster, declared, known, replica::state))
+                .orElseGet(() -> new UnconfiguredEndpointProvider(
+                        "DNS zone " + declared.zone(), "dns", "holdfast.failover.dns.server"));
+    }
+
+    private static EndpointProvider kubernetesProvider(
+            ClusterId cluster, Publication.Kubernetes declared, Optional<LazyKubernetesClient> client) {
+        return client.<EndpointProvider>map(known -> new KubernetesEndpointProvider(cluster, declared, known))
+                .orElseGet(() -> new UnconfiguredEndpointProvider(
+                        "Kubernetes namespace " + declared.namespace(),
+                        "kubernetes",
+                        "holdfast.failover.kubernetes.enabled"));
+    }
+
+    @Bean
+    PublicationQueries publicationQueries(ClusterStateStore store, EndpointProviders endpointProviders) {
+        return new PublicationQueries(store, endpointProviders);
+    }
+
+    @Bean
+    Controller<PublicationReconciler.Key> publicationReconciler(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            EndpointProviders endpointProviders,
+            PublicationSettings settings,
+            FailoverSettings failover) {
+        return PublicationReconciler.controller(
+                runtime,
+                replica,
+                endpointProviders,
+                settings.timings(failover.leaseTimeToLive()),
+                InstantSource.system());
+    }
+}

@@ -1,5 +1,0 @@
-/** Pure logic that derives the desired endpoints of a cluster and compares them with the published state. */
-@NullMarked
-package dev.holdfast.failover.publication.plan;
-
-import org.jspecify.annotations.NullMarked;

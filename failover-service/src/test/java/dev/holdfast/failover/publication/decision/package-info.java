@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.failover.publication.decision;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.failover.publication.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the operation reconciler in a simulated cluster on virtual time. */
-@NullMarked
-package dev.holdfast.failover.runner;
-
-import org.jspecify.annotations.NullMarked;

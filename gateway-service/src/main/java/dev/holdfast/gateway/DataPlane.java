@@ -1,0 +1,231 @@
+package dev.holdfast.gateway;
+
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.gateway.activity.GatewayMeters;
+import dev.holdfast.gateway.activity.NodeStatsRegistry;
+import dev.holdfast.gateway.client.ClientAddress;
+import dev.holdfast.gateway.forwarding.AdmissionFilter;
+import dev.holdfast.gateway.forwarding.AttemptRecorder;
+import dev.holdfast.gateway.forwarding.ClusterForwardingRegistry;
+import dev.holdfast.gateway.forwarding.ClusterWebFilter;
+import dev.holdfast.gateway.forwarding.ConnectionPool;
+import dev.holdfast.gateway.forwarding.ExplainHeadersFilter;
+import dev.holdfast.gateway.forwarding.ExplainSettings;
+import dev.holdfast.gateway.forwarding.ForwardedRequest;
+import dev.holdfast.gateway.forwarding.ForwardingFilter;
+import dev.holdfast.gateway.forwarding.NodeClient;
+import dev.holdfast.gateway.forwarding.NodeProbes;
+import dev.holdfast.gateway.forwarding.ProtocolClients;
+import dev.holdfast.gateway.forwarding.RateLimitStage;
+import dev.holdfast.gateway.forwarding.RequestHeadersFilter;
+import dev.holdfast.gateway.forwarding.RequestLifecycleFilter;
+import dev.holdfast.gateway.http.PathNormalizer;
+import dev.holdfast.gateway.http.PathSettings;
+import dev.holdfast.gateway.http.ProblemResponseHandler;
+import dev.holdfast.gateway.ratelimit.ClientRateLimiter;
+import dev.holdfast.gateway.routing.RoutingTableHolder;
+import dev.holdfast.gateway.settings.DataPlaneLimits;
+import dev.holdfast.gateway.settings.GatewaySettings;
+import dev.holdfast.gateway.settings.NanoClock;
+import dev.holdfast.gateway.shutdown.ConnectionDrain;
+import dev.holdfast.gateway.stage.ForwardingStage;
+import dev.holdfast.gateway.tls.HttpsRedirect;
+import dev.holdfast.gateway.tls.TlsSettings;
+import dev.holdfast.gateway.transport.ClientPipelineConfigurer;
+import dev.holdfast.gateway.warmup.WarmUp;
+import dev.holdfast.gateway.warmup.WarmUpSettings;
+import io.micrometer.observation.ObservationRegistry;
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
+import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfiguration;
+import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
+import org.springframework.cloud.gateway.config.GatewayAutoConfiguration;
+import org.springframework.cloud.gateway.filter.NettyWriteResponseFilter;
+import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
+import org.springframework.cloud.gateway.handler.FilteringWebHandler;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.annotation.Order;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.server.HttpServer;
+
+/**
+ * Configures the data port, which receives client requests. It serves only what is imported here: no actuator and no
+ * control API.
+ */
+@SpringBootConfiguration(proxyBeanMethods = false)
+@EnableConfigurationProperties({ExplainSettings.class, PathSettings.class, WarmUpSettings.class, TlsSettings.class})
+@ImportAutoConfiguration({
+    PropertyPlaceholderAutoConfiguration.class,
+    LifecycleAutoConfiguration.class,
+    NettyReactiveWebServerAutoConfiguration.class,
+    HttpHandlerAutoConfiguration.class,
+    WebFluxAutoConfiguration.class,
+    GatewayAutoConfiguration.class
+})
+@Import(StageConfiguration.class)
+public class DataPlane {
+
+    private static final String HEADERS_FILTER_BEAN = "requestHeaders";
+
+    @Bean
+    ClusterWebFilter clusterWebFilter(
+            FilteringWebHandler filters,
+            RoutingTableHolder table,
+            ClusterForwardingRegistry registry,
+            GatewaySettings settings,
+            NanoClock nanoClock,
+            List<ForwardingStage> stages) {
+        return new ClusterWebFilter(
+                filters, table, registry, new ForwardedRequest.Context(settings.limits(), nanoClock), stages);
+    }
+
+    @Bean
+    RequestLifecycleFilter requestLifecycle(AttemptRecorder recorder, GatewayMeters meters, NanoClock nanoClock) {
+        return new RequestLifecycleFilter(recorder, meters, nanoClock);
+    }
+
+    @Bean
+    AdmissionFilter admissionFilter(NanoClock nanoClock) {
+        return new AdmissionFilter(nanoClock);
+    }
+
+    /** Runs before all other stages, so that rate limits also apply to cached responses. */
+    @Bean
+    @Order(0)
+    RateLimitStage rateLimitStage(GatewayMeters meters, NanoClock nanoClock) {
+        return new RateLimitStage(new ClientRateLimiter(nanoClock), meters);
+    }
+
+    @Bean
+    ForwardingFilter forwardingFilter(
+            RoutingTableHolder table,
+            NodeStatsRegistry nodes,
+            AttemptRecorder recorder,
+            ProtocolClients clients,
+            RequestHeadersFilter requestHeadersFilter,
+            GatewayMeters meters,
+            NanoClock nanoClock) {
+        NodeClient client = new NodeClient(clients, requestHeadersFilter);
+        return new ForwardingFilter(
+                table, nodes, recorder, client, new NodeProbes(clients, nanoClock), meters, nanoClock);
+    }
+
+    @Bean
+    RequestHeadersFilter requestHeaders(GatewaySettings settings) {
+        return new RequestHeadersFilter(settings.parseTrustedProxies());
+    }
+
+    /** Disables Spring Cloud Gateway's header filters, because {@link RequestHeadersFilter} replaces them. */
+    @Bean
+    static BeanFactoryPostProcessor disableDefaultHeadersFilters() {
+        return beans -> {
+            for (String name : beans.getBeanNamesForType(HttpHeadersFilter.class, true, false)) {
+                BeanDefinition filter = beans.getBeanDefinition(name);
+                filter.setAutowireCandidate(name.equals(HEADERS_FILTER_BEAN));
+            }
+        };
+    }
+
+    @Bean
+    WarmUp warmUp(
+            WarmUpSettings warmUpSettings,
+            GatewaySettings settings,
+            NettyWriteResponseFilter responseWriter,
+            InstantSource clock,
+            NanoClock nanoClock) {
+        return new WarmUp(
+                warmUpSettings.warmUpDuration(), settings, responseWriter, new WarmUp.Clocks(clock, nanoClock));
+    }
+
+    /** Created only if configured, because every request passes through it. */
+    @Bean
+    @ConditionalOnProperty("holdfast.gateway.explain.secret")
+    ExplainHeadersFilter explainHeadersFilter(ExplainSettings settings) {
+        return new ExplainHeadersFilter(settings.secret());
+    }
+
+    @Bean
+    ProblemResponseHandler problemResponseHandler() {
+        return new ProblemResponseHandler(HoldfastJson.jsonMapper());
+    }
+
+    /** Disables tracing on the data plane: clients' trace headers are forwarded, and no per-request cost is added. */
+    @Bean
+    ObservationRegistry dataPlaneObservations() {
+        return ObservationRegistry.NOOP;
+    }
+
+    /** Applies request size limits and idle timeouts to client connections, after Spring Boot's own settings. */
+    @Bean
+    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> clientConnections(
+            GatewaySettings settings, PathSettings paths) {
+        return factory -> factory.addServerCustomizers(server -> withLimits(server, settings.limits(), paths)
+                .forwarded(ClientAddress.forwardedHeaderHandler(settings.parseTrustedProxies())));
+    }
+
+    private static HttpServer withLimits(HttpServer server, DataPlaneLimits limits, PathSettings paths) {
+        PathNormalizer normalizer = new PathNormalizer(paths);
+        return server.idleTimeout(limits.clientIdleTimeout())
+                .httpRequestDecoder(decoder -> ConnectionPool.withSizeLimits(decoder, limits))
+                .http2Settings(http2 -> http2.maxHeaderListSize(limits.headers().toBytes()))
+                .doOnChannelInit((observer, channel, remote) ->
+                        ClientPipelineConfigurer.install(channel, limits.streamIdleTimeout(), normalizer))
+                .childObserve(ClientPipelineConfigurer.streamObserver(limits.streamIdleTimeout()));
+    }
+
+    /** Enables TLS. Spring Boot loads the certificates, selects them by SNI, and reloads renewed ones. */
+    @Bean
+    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> certificates(TlsSettings tls) {
+        return factory -> {
+            if (tls.enabled()) {
+                factory.setSsl(tls.toSsl());
+            }
+        };
+    }
+
+    @Bean
+    @ConditionalOnProperty("holdfast.gateway.tls.redirect-port")
+    HttpsRedirect httpsRedirect(
+            GatewaySettings settings,
+            PathSettings paths,
+            TlsSettings tls,
+            ServerProperties server,
+            ConnectionDrain drain) {
+        int port = Objects.requireNonNull(tls.redirectPort(), "holdfast.gateway.tls.redirect-port must be set");
+        HttpServer plain = drain.apply(HttpServer.create().port(port));
+        InetAddress address = server.getAddress();
+        return new HttpsRedirect(
+                withLimits(address == null ? plain : plain.host(address.getHostAddress()), settings.limits(), paths));
+    }
+
+    @Bean
+    ConnectionPool connectionPool(GatewaySettings settings) {
+        return new ConnectionPool(settings);
+    }
+
+    @Bean
+    ProtocolClients protocolClients(ConnectionPool pool, GatewaySettings settings) {
+        return new ProtocolClients(pool, settings.upstream().connectTimeout());
+    }
+
+    /** Prevents Spring Cloud Gateway from creating its own client and pool, for filters that no request reaches. */
+    @Bean
+    HttpClient unusedClient(ConnectionPool pool) {
+        return pool.forNonRetryable();
+    }
+}

@@ -1,8 +1,0 @@
-package dev.holdfast.gateway;
-
-import java.util.function.LongSupplier;
-
-/**
- * A monotonic clock, in nanoseconds. It has its own type so that no other {@code LongSupplier} is injected by mistake.
- */
-public interface NanoClock extends LongSupplier {}

@@ -1,0 +1,127 @@
+package dev.holdfast.gateway.http;
+
+import dev.holdfast.api.problem.Problem;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebExceptionHandler;
+import reactor.core.publisher.Mono;
+import reactor.netty.channel.AbortedException;
+import reactor.netty.http.client.PrematureCloseException;
+import reactor.netty.http.server.HttpServerRequest;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes the gateway's own error responses as problem details, without revealing internal information. */
+public final class ProblemResponseHandler implements WebExceptionHandler, Ordered {
+
+    private static final Logger log = LoggerFactory.getLogger(ProblemResponseHandler.class);
+
+    private final JsonMapper json;
+
+    public ProblemResponseHandler(JsonMapper json) {
+        this.json = json;
+    }
+
+    /** Runs before Spring's handler, which writes an empty response. */
+    @Override
+    public int getOrder() {
+        return -1;
+    }
+
+    @Override
+    public Mono<Void> handle(ServerWebExchange exchange, Throwable error) {
+        ServerHttpResponse response = exchange.getResponse();
+        if (response.isCommitted()) {
+            log.debug("Response failed after its headers were sent", error);
+            return closeConnection(exchange.getRequest());
+        }
+        ProblemException problem = toProblem(error);
+        if (problem.code() == ProblemCode.INTERNAL_ERROR) {
+            log.error(
+                    "{} {} failed",
+                    exchange.getRequest().getMethod(),
+                    exchange.getRequest().getPath(),
+                    error);
+        }
+        return write(exchange, problem);
+    }
+
+    /**
+     * Closes the connection, the only way to signal an error after part of the response was sent. Completes when it has
+     * closed. If the error were propagated, it would be logged as a gateway error, or be treated as a client error and
+     * leave the connection open.
+     */
+    private static Mono<Void> closeConnection(ServerHttpRequest request) {
+        HttpServerRequest received = ServerHttpRequestDecorator.getNativeRequest(request);
+        return Mono.create(end -> received.withConnection(client -> {
+            Channel connection = client.channel();
+            var _ = connection.closeFuture().addListener(closed -> end.success());
+            var _ = connection.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        }));
+    }
+
+    private static ProblemException toProblem(Throwable error) {
+        return switch (error) {
+            case ProblemException problem -> problem;
+            case PrematureCloseException closed ->
+                new ProblemException(
+                        ProblemCode.BAD_GATEWAY, "The node closed the connection before it sent the response body.");
+            case TimeoutException timeout ->
+                new ProblemException(
+                        ProblemCode.GATEWAY_TIMEOUT, "The node timed out before it sent the response body.");
+            case AbortedException aborted ->
+                new ProblemException(ProblemCode.MALFORMED_REQUEST, "The request was aborted.");
+            case ResponseStatusException statusError -> statusProblem(statusError.getStatusCode());
+            default -> new ProblemException(ProblemCode.INTERNAL_ERROR, "An internal error occurred in the gateway.");
+        };
+    }
+
+    private static ProblemException statusProblem(HttpStatusCode status) {
+        if (status.value() == ProblemCode.NO_ROUTE.status()) {
+            return new ProblemException(ProblemCode.NO_ROUTE, "No cluster has a route for this host and path.");
+        }
+        return status.is4xxClientError()
+                ? new ProblemException(
+                        ProblemCode.MALFORMED_REQUEST, "The request is malformed and cannot be forwarded.")
+                : new ProblemException(ProblemCode.INTERNAL_ERROR, "An internal error occurred in the gateway.");
+    }
+
+    private Mono<Void> write(ServerWebExchange exchange, ProblemException problem) {
+        ServerHttpResponse response = exchange.getResponse();
+        byte[] body = json.writeValueAsBytes(Problem.of(problem.code(), problem.detail(), List.of(), Optional.empty()));
+        response.setRawStatusCode(problem.code().status());
+        HttpHeaders headers = response.getHeaders();
+        headers.clear();
+        headers.set(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
+        headers.setContentLength(body.length);
+        headers.set(HttpHeaders.CACHE_CONTROL, "no-store");
+        if (problem.code() == ProblemCode.REQUEST_TIMEOUT
+                || problem.code() == ProblemCode.MALFORMED_REQUEST
+                || exchange.getRequest().getHeaders().containsHeader(HttpHeaders.EXPECT)) {
+            // Further bytes would be the rest of an unread body or, from a client that sent Expect, the next request.
+            headers.set(HttpHeaders.CONNECTION, "close");
+        }
+        if (problem instanceof RequestRejectedException rejected) {
+            headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(rejected.retryAfterSeconds()));
+            headers.set(RequestRejectedException.HEADER, "true");
+        }
+        DataBuffer buffer = response.bufferFactory().wrap(body);
+        return response.writeWith(Mono.just(buffer));
+    }
+}

@@ -1,0 +1,24 @@
+package dev.holdfast.gateway.shutdown;
+
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Signals long-lived streams that the control plane is shutting down. Otherwise shutdown would wait for them to end.
+ */
+public final class ControlPlaneShutdownSignal implements ApplicationListener<ContextClosedEvent> {
+
+    private final Sinks.Empty<Void> closing = Sinks.empty();
+
+    /** Returns a {@code Mono} that completes when shutdown begins. */
+    public Mono<Void> signal() {
+        return closing.asMono();
+    }
+
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        closing.tryEmitEmpty().orThrow();
+    }
+}

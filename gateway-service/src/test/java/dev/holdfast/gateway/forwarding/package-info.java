@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.gateway.forwarding;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,189 @@
+package dev.holdfast.agent.postgres.clone;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.PostgresClient;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Copies a running server with the low-level backup API, for installations without {@code pg_basebackup}. Files are
+ * read over SQL while the server keeps writing, and become consistent when WAL is replayed from the start of the
+ * backup. That WAL is not copied: the standby's slot retains it on the upstream, and the standby streams it. Nothing is
+ * synced either, because a server that starts after an unclean shutdown first syncs its whole data directory.
+ */
+final class BaseBackup {
+
+    private static final int CHUNK_SIZE = 4 * 1024 * 1024;
+
+    private static final FileAttribute<?> DIRECTORY_PERMISSIONS =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    private static final FileAttribute<?> FILE_PERMISSIONS =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private static final int FIRST_VERSION_OF_BACKUP_START = 150_000;
+
+    private static final String CONTROL_FILE = "global/pg_control";
+
+    /** Directories whose contents a standby recreates must exist and be empty. */
+    private static final String LIST_FILES = """
+            WITH RECURSIVE tree(path, isdir) AS (
+                SELECT name, (pg_stat_file(name, true)).isdir FROM pg_ls_dir('.', true, false) AS name
+                UNION ALL
+                SELECT tree.path || '/' || name, (pg_stat_file(tree.path || '/' || name, true)).isdir
+                FROM tree, LATERAL pg_ls_dir(tree.path, true, false) AS name
+                WHERE tree.isdir AND tree.path NOT IN ('pg_wal', 'pg_replslot', 'pg_dynshmem', 'pg_notify', 'pg_serial',
+                    'pg_snapshots', 'pg_stat_tmp', 'pg_subtrans', 'pg_tblspc')
+            )
+            SELECT path, isdir FROM tree WHERE isdir IS NOT NULL
+                AND path NOT IN ('postmaster.pid', 'postmaster.opts', 'backup_label', 'backup_label.old', 'tablespace_map',
+                    'backup_manifest', 'standby.signal', 'recovery.signal', 'current_logfiles',
+                    'holdfast.cloned-by')
+                AND path !~ '(^|/)(pgsql_tmp[^/]*|pg_internal\\.init[^/]*|[^/]+\\.new)(/|$)'
+            ORDER BY path""";
+
+    private final Connection connection;
+    private final Path target;
+
+    private BaseBackup(Connection connection, Path target) {
+        this.connection = connection;
+        this.target = target;
+    }
+
+    /** Copies the server to an empty directory. After a failure, the directory is unusable. */
+    static void copy(PostgresClient upstream, Duration callTimeout, Path target)
+            throws PostgresException, InterruptedException {
+        try (Connection connection = upstream.connect(callTimeout)) {
+            new BaseBackup(connection, target).copy();
+        } catch (SQLException | IOException e) {
+            throw new PostgresException("Base backup failed: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Rejects an upstream with tablespaces. A copy would need its own locations for them, and cannot share those of the
+     * original.
+     */
+    static void requireNoTablespaces(PostgresClient upstream, Duration callTimeout) throws PostgresException {
+        if (upstream.queryValue(
+                        callTimeout, "SELECT 1 FROM pg_tablespace WHERE spcname NOT IN ('pg_default', 'pg_global')")
+                .isPresent()) {
+            throw new PostgresException(
+                    "Cannot clone an upstream that has tablespaces. Stop the agent, clone the upstream"
+                            + " manually with pg_basebackup --tablespace-mapping, and restart the agent");
+        }
+    }
+
+    private void copy() throws SQLException, IOException, InterruptedException {
+        boolean hasBackupStart =
+                connection.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_OF_BACKUP_START / 10_000;
+        // Request a fast checkpoint, because the cluster lacks a standby until the copy is complete.
+        run(
+                hasBackupStart
+                        ? "SELECT pg_backup_start('holdfast', true)"
+                        : "SELECT pg_start_backup('holdfast', true, false)");
+        for (Entry entry : list()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("The base backup was canceled");
+            }
+            if (entry.isDirectory()) {
+                Path directory = resolveInTarget(entry.path());
+                Files.createDirectory(directory, DIRECTORY_PERMISSIONS);
+                DurableFile.copyOwner(target, directory);
+            } else if (!entry.path().equals(CONTROL_FILE)) {
+                copyFile(entry.path());
+            }
+        }
+        copyFile(CONTROL_FILE); // Copied last: it must not be older than any copied page.
+        Path archiveStatus = resolveInTarget("pg_wal/archive_status");
+        Files.createDirectory(archiveStatus, DIRECTORY_PERMISSIONS);
+        DurableFile.copyOwner(target, archiveStatus);
+        // Do not wait for archiving, because the copy streams its WAL.
+        writeFile(
+                "backup_label",
+                hasBackupStart
+                        ? "SELECT labelfile FROM pg_backup_stop(false)"
+                        : "SELECT labelfile FROM pg_stop_backup(false, false)");
+    }
+
+    private record Entry(String path, boolean isDirectory) {}
+
+    private List<Entry> list() throws SQLException {
+        List<Entry> entries = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(LIST_FILES)) {
+            while (rows.next()) {
+                entries.add(new Entry(rows.getString("path"), rows.getBoolean("isdir")));
+            }
+        }
+        return entries;
+    }
+
+    /** Reads up to the file's current end. A file that has disappeared was dropped, which WAL replay handles. */
+    private void copyFile(String path) throws SQLException, IOException {
+        Path file = resolveInTarget(path);
+        try (PreparedStatement read = connection.prepareStatement("SELECT pg_read_binary_file(?, ?, ?, true)")) {
+            Files.createFile(file, FILE_PERMISSIONS);
+            try (OutputStream out = Files.newOutputStream(file)) {
+                long offset = 0;
+                int length = CHUNK_SIZE;
+                while (length == CHUNK_SIZE) {
+                    byte[] chunk = readChunk(read, path, offset);
+                    out.write(chunk);
+                    length = chunk.length;
+                    offset += length;
+                }
+            }
+        }
+        DurableFile.copyOwner(target, file);
+    }
+
+    private static byte[] readChunk(PreparedStatement read, String path, long offset) throws SQLException {
+        read.setString(1, path);
+        read.setLong(2, offset);
+        read.setLong(3, CHUNK_SIZE);
+        try (ResultSet row = read.executeQuery()) {
+            byte[] content = row.next() ? row.getBytes(1) : null;
+            return content == null ? new byte[0] : content;
+        }
+    }
+
+    private void writeFile(String path, String query) throws SQLException, IOException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            row.next();
+            Path file = resolveInTarget(path);
+            Files.createFile(file, FILE_PERMISSIONS);
+            Files.write(file, String.valueOf(row.getString(1)).getBytes(StandardCharsets.UTF_8));
+            DurableFile.copyOwner(target, file);
+        }
+    }
+
+    private void run(String query) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(query);
+        }
+    }
+
+    private Path resolveInTarget(String path) throws IOException {
+        Path resolved = target.resolve(path).normalize();
+        if (!resolved.startsWith(target)) {
+            throw new IOException("The upstream listed a file outside its data directory: " + path);
+        }
+        return resolved;
+    }
+}

@@ -1,0 +1,240 @@
+package dev.holdfast.agent.postgres.clone;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.LibpqQuoting;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.DataDirectory;
+import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.process.UnusableDataMarker;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.SlotName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Creates a cloned or rewound copy in the staging directory. The existing data directory is only read. */
+public final class DataDirectoryCopier {
+
+    private final EngineSettings settings;
+    private final PostgresBinaries binaries;
+    private final DataDirectorySwap swap;
+
+    public DataDirectoryCopier(EngineSettings settings, PostgresBinaries binaries, DataDirectorySwap swap) {
+        this.settings = settings;
+        this.binaries = binaries;
+        this.swap = swap;
+    }
+
+    /**
+     * Discards any previous copy. Throws, with a remedy, if the upstream cannot be cloned or there is not enough space.
+     */
+    public void prepareClone(PostgresClient source) throws PostgresException {
+        swap.discardStaging();
+        BaseBackup.requireNoTablespaces(source, settings.timeouts().call());
+        swap.requireSpace(databaseSize(source));
+    }
+
+    /**
+     * Clones the upstream to the staging directory. The space must have been checked, and this node's slot must exist
+     * to retain WAL.
+     */
+    public void clone(Endpoint upstream, PostgresClient source) throws PostgresException, InterruptedException {
+        try {
+            copy(upstream, source);
+        } catch (PostgresException e) {
+            swap.discardStaging(); // It may have filled the disk.
+            throw e;
+        }
+    }
+
+    private void copy(Endpoint upstream, PostgresClient source) throws PostgresException, InterruptedException {
+        binaries.createDirectory(swap.stagingDirectory());
+        if (!binaries.has("pg_basebackup")) {
+            BaseBackup.copy(source, settings.timeouts().copy(), swap.stagingDirectory());
+            return;
+        }
+        binaries.run(
+                "pg_basebackup",
+                List.of(
+                        "-D",
+                        swap.stagingDirectory().toString(),
+                        "-d",
+                        conninfo(upstream),
+                        "-X",
+                        "stream",
+                        "-S",
+                        SlotName.of(settings.node()),
+                        "-c",
+                        "fast",
+                        "--no-password"),
+                passwordEnvironment(),
+                settings.timeouts().copy());
+    }
+
+    /**
+     * Copies the stopped server's data to the staging directory, and rewinds the copy. Returns the reason for a
+     * failure, or empty on success.
+     */
+    public Optional<String> rewindCopy(Endpoint upstream, PostgresClient source)
+            throws PostgresException, InterruptedException {
+        if (new DataDirectory(settings.data(), settings.configurationDirectory()).hasTablespaces()) {
+            // The copy would link to the same files, so pg_rewind would modify data that must be retained.
+            return Optional.of("the data directory has tablespaces");
+        }
+        if (!binaries.has("pg_rewind")) {
+            return Optional.of("pg_rewind is not installed");
+        }
+        swap.discardStaging();
+        try {
+            if (!swap.supportsReflinks()) {
+                swap.requireSpace(databaseSize(source));
+            }
+            binaries.createDirectory(swap.stagingDirectory());
+            binaries.runSystemCommand(
+                    List.of(
+                            "cp",
+                            "-a",
+                            "--reflink=auto",
+                            settings.data() + "/.",
+                            swap.stagingDirectory().toString()),
+                    settings.timeouts().copy());
+            copyLinkedWal();
+            DataDirectory staging = new DataDirectory(swap.stagingDirectory(), swap.stagingDirectory());
+            staging.configureAsCopy(settings.configurationDirectory(), settings.restoreCommand());
+            checkpoint(source);
+            runRewind(staging, upstream);
+            return Optional.empty();
+        } catch (PostgresException e) {
+            return Optional.of("the rewind failed: " + e.getMessage());
+        }
+    }
+
+    /** Must precede a rewind: before version 16, pg_rewind takes the source's timeline from its last checkpoint. */
+    void checkpoint(PostgresClient source) throws PostgresException {
+        source.execute(settings.timeouts().start(), "CHECKPOINT");
+    }
+
+    /** Runs {@code pg_rewind} on a stopped directory, which has no {@code standby.signal} afterward. */
+    void runRewind(DataDirectory target, Endpoint upstream) throws PostgresException, InterruptedException {
+        // pg_rewind completes crash recovery in single-user mode, which a standby does not support.
+        target.removeStandbySignal();
+        List<String> arguments = new ArrayList<>(
+                List.of("--progress", "--target-pgdata=" + target.path(), "--source-server=" + conninfo(upstream)));
+        if (settings.restoreCommand().isPresent()) {
+            arguments.add("--restore-target-wal");
+        }
+        Map<String, String> environment = new HashMap<>(passwordEnvironment());
+        environment.put("LANGUAGE", "C");
+        binaries.run("pg_rewind", arguments, environment, settings.timeouts().copy());
+        // This node's unarchived WAL has been saved, and the upstream archives its own.
+        LeftoverWalArchiver.markAllArchived(target.path());
+    }
+
+    /** Returns whether {@link #runRewind} certainly failed before it changed the target, which it announces first. */
+    static boolean failedBeforeChanges(PostgresException failure) {
+        String output = String.valueOf(failure.getMessage());
+        return output.contains("pg_rewind: error")
+                && Stream.of("need to copy", "copied", "…").noneMatch(output::contains);
+    }
+
+    /**
+     * If {@code pg_wal} is a link, moves the old WAL into the old data directory, and the staging copy's WAL to the
+     * link's target. Leaves the marker set. The server must be stopped.
+     */
+    public void preserveWalLink(UnusableDataMarker marker) throws PostgresException, InterruptedException {
+        try {
+            Optional<Path> target = marker.walLinkTarget();
+            if (target.isEmpty()) {
+                return;
+            }
+            Path link = settings.data().resolve("pg_wal");
+            Path saved = settings.data().resolve("pg_wal.saved");
+            if (Files.isSymbolicLink(link) && !marker.isSet()) {
+                FileTree.delete(saved);
+                try {
+                    copyDurably(target.get(), saved);
+                } catch (PostgresException e) {
+                    FileTree.delete(saved); // It may have filled the disk.
+                    throw e;
+                }
+                marker.set(Optional.empty());
+                Files.delete(link);
+                DurableFile.rename(saved, link);
+            } else if (Files.isSymbolicLink(link)) {
+                // The old data is unusable, and must not point at the new WAL.
+                Files.delete(link);
+            }
+            try (Stream<Path> entries = Files.list(target.get())) {
+                for (Path entry :
+                        entries.filter(path -> !path.endsWith("lost+found")).toList()) {
+                    FileTree.delete(entry);
+                }
+            }
+            Path stagingWal = swap.stagingDirectory().resolve("pg_wal");
+            copyDurably(stagingWal, target.get());
+            FileTree.delete(stagingWal);
+            binaries.runSystemCommand(
+                    List.of("ln", "-s", target.get().toString(), stagingWal.toString()),
+                    settings.timeouts().call());
+            binaries.runSystemCommand(
+                    List.of("sync", swap.stagingDirectory().toString()),
+                    settings.timeouts().copy());
+        } catch (IOException e) {
+            throw new PostgresException("Cannot move the WAL to the target of the pg_wal link: " + e, e);
+        }
+    }
+
+    /** Skips {@code lost+found}, which only root can read where the WAL has a file system of its own. */
+    private void copyDurably(Path from, Path to) throws PostgresException, InterruptedException {
+        String script =
+                "mkdir -p \"$1\" && find \"$0\" -mindepth 1 -maxdepth 1 ! -name lost+found -exec cp -a --reflink=auto -t \"$1\" {} + && sync --file-system \"$1\"";
+        binaries.runSystemCommand(
+                List.of("sh", "-c", script, from.toString(), to.toString()),
+                settings.timeouts().copy());
+    }
+
+    /**
+     * Replaces a {@code pg_wal} link with a copy, because pg_rewind would otherwise modify WAL that must be retained.
+     */
+    private void copyLinkedWal() throws PostgresException, InterruptedException {
+        Path wal = swap.stagingDirectory().resolve("pg_wal");
+        if (!Files.isSymbolicLink(wal)) {
+            return;
+        }
+        try {
+            Files.delete(wal);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot delete the link " + wal + ": " + e.getMessage(), e);
+        }
+        copyDurably(settings.data().resolve("pg_wal/."), wal);
+    }
+
+    /** Returns the total size of the upstream's databases in bytes, excluding WAL. */
+    private long databaseSize(PostgresClient source) throws PostgresException {
+        return source.queryValue(settings.timeouts().start(), "SELECT sum(pg_database_size(oid)) FROM pg_database")
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    private String conninfo(Endpoint upstream) {
+        return "host=" + LibpqQuoting.quote(upstream.host()) + " port=" + upstream.port() + " user="
+                + LibpqQuoting.quote(settings.credentials().username()) + " dbname=postgres"
+                + " connect_timeout=5 application_name=" + PostgresClient.APPLICATION_NAME
+                + settings.credentials().tls().libpqOptions() + ManagedSettings.KEEPALIVES;
+    }
+
+    /** Passes the password in the environment, which, unlike a command line, other users cannot read. */
+    private Map<String, String> passwordEnvironment() {
+        return Map.of("PGPASSWORD", settings.credentials().password());
+    }
+}

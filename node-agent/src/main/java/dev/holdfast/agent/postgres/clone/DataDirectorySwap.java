@@ -1,0 +1,250 @@
+package dev.holdfast.agent.postgres.clone;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.PostgresException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the data directory with a staging copy, and retains the old directory under a timestamped name. A crash
+ * between the two renames leaves no data directory, and {@link #recover} then restores the old one.
+ */
+public final class DataDirectorySwap {
+
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final String DELETED_SUFFIX = ".deleted";
+
+    /** File systems on which {@code cp --reflink} may work. */
+    private static final Set<String> REFLINK_FILE_SYSTEMS = Set.of("bcachefs", "btrfs", "xfs", "zfs");
+
+    /** One mount per line, with the mount point as the second field; see fstab(5). */
+    private static final Path MOUNTS = Path.of("/proc/self/mounts");
+
+    private static final long MEGABYTE = 1L << 20;
+
+    /** The resolution of the timestamps in directory names. */
+    private static final Duration TIMESTAMP_RESOLUTION = Duration.ofMillis(1);
+
+    private final Path data;
+
+    public DataDirectorySwap(Path data) {
+        this.data = data;
+    }
+
+    /** Returns the directory in which a new copy is created. */
+    public Path stagingDirectory() {
+        return siblingPath(".new");
+    }
+
+    /**
+     * Checks, before anything is copied, that a copy fits on the disk and can be renamed to the data directory.
+     *
+     * @param bytes the minimum size of the copy
+     */
+    public void requireSpace(long bytes) throws PostgresException {
+        if (isMountPoint()) {
+            throw new PostgresException("Cannot replace " + data + " with a new copy, because it is a mount point."
+                    + " Move the data into a subdirectory, and set postgres.data-directory to that");
+        }
+
+        long free;
+        try {
+            free = Files.getFileStore(parentDirectory()).getUsableSpace();
+        } catch (IOException e) {
+            throw new PostgresException(
+                    "Cannot determine the free space in " + parentDirectory() + ": " + e.getMessage(), e);
+        }
+        if (free < bytes) {
+            List<Path> retained = retainedDirectories();
+            throw new PostgresException("A copy needs more than " + bytes / MEGABYTE + " MB, but only "
+                    + free / MEGABYTE + " MB are free in " + parentDirectory()
+                    + (retained.isEmpty() ? "" : ". You can delete the replaced data in " + retained));
+        }
+    }
+
+    private boolean isMountPoint() throws PostgresException {
+        if (Files.notExists(MOUNTS) || Files.notExists(data)) {
+            return false;
+        }
+        try {
+            String field = " " + data.toRealPath().toString().replace(" ", "\\040") + " ";
+            return new String(Files.readAllBytes(MOUNTS), StandardCharsets.UTF_8).contains(field);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot look up " + data + " in " + MOUNTS + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns whether a copy within this file system may initially use no additional space. */
+    boolean supportsReflinks() throws PostgresException {
+        try {
+            return REFLINK_FILE_SYSTEMS.contains(
+                    Files.getFileStore(parentDirectory()).type());
+        } catch (IOException e) {
+            throw new PostgresException(
+                    "Cannot determine the file system of " + parentDirectory() + ": " + e.getMessage(), e);
+        }
+    }
+
+    public void discardStaging() throws PostgresException {
+        try {
+            FileTree.delete(stagingDirectory());
+        } catch (IOException e) {
+            throw new PostgresException(
+                    "Cannot delete the incomplete copy " + stagingDirectory() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Makes the staging directory the data directory. Returns the new location of the old data, or empty if there was
+     * none.
+     */
+    public Optional<Path> swapIn(Instant now) throws PostgresException {
+        try {
+            Optional<Path> retained = Optional.empty();
+            if (FileTree.isAbsentOrEmpty(data)) {
+                Files.deleteIfExists(data);
+            } else {
+                Path name = siblingPath(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
+                DurableFile.rename(data, name);
+                retained = Optional.of(name);
+            }
+            DurableFile.rename(stagingDirectory(), data);
+            return retained;
+        } catch (IOException e) {
+            throw new PostgresException(
+                    "Cannot replace " + data + " with the new copy (it must not be a mount point): " + e, e);
+        }
+    }
+
+    /**
+     * Retains the staging directory, which holds saved WAL and no database, with the same naming and retention as old
+     * data.
+     */
+    Path retainStaging(Instant now) throws PostgresException {
+        Path name = siblingPath(retainedInfix() + TIMESTAMP_FORMAT.format(nextTimestamp(now)));
+        try {
+            DurableFile.rename(stagingDirectory(), name);
+            return name;
+        } catch (IOException e) {
+            throw new PostgresException("Cannot rename " + stagingDirectory() + " to " + name + ": " + e, e);
+        }
+    }
+
+    /**
+     * Keeps timestamps increasing even if the clock was set back, because the newest copy is the one that is restored
+     * after a crash.
+     */
+    private Instant nextTimestamp(Instant now) throws PostgresException {
+        Optional<Instant> newest =
+                retainedDirectories().reversed().stream().findFirst().flatMap(this::retainedSince);
+        return newest.filter(last -> !last.isBefore(now.truncatedTo(ChronoUnit.MILLIS)))
+                .map(last -> last.plus(TIMESTAMP_RESOLUTION))
+                .orElse(now);
+    }
+
+    public void recover() throws PostgresException {
+        try {
+            if (FileTree.isAbsentOrEmpty(data)) {
+                Optional<Path> last = retainedDirectories().reversed().stream()
+                        .findFirst()
+                        .filter(retained -> Files.exists(retained.resolve("PG_VERSION")));
+                if (last.isPresent()) {
+                    Files.deleteIfExists(data);
+                    DurableFile.rename(last.get(), data);
+                }
+            }
+        } catch (IOException e) {
+            throw new PostgresException(
+                    "Cannot restore the data directory after an interrupted swap: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the retained data directories, oldest first. */
+    public List<Path> retainedDirectories() throws PostgresException {
+        try (Stream<Path> siblings = Files.list(parentDirectory())) {
+            return siblings.filter(path -> retainedSince(path).isPresent())
+                    .sorted(Comparator.comparing(path -> retainedSince(path).orElse(Instant.EPOCH)))
+                    .toList();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot list the parent directory of " + data + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the directories that exceed the retention time or the number of copies, oldest first. */
+    public List<Path> expiredDirectories(Duration retention, int copies, Instant now) throws PostgresException {
+        List<Path> retained = retainedDirectories();
+        List<Path> excess = retained.subList(0, Math.max(0, retained.size() - copies));
+        return retained.stream()
+                .filter(path -> excess.contains(path)
+                        || retainedSince(path).orElse(now).plus(retention).isBefore(now))
+                .toList();
+    }
+
+    /**
+     * Deletes a retained directory. It is renamed first, so that a partially deleted directory is never restored after
+     * a crash.
+     */
+    public void delete(Path retained) throws PostgresException {
+        finishDeleting();
+        try {
+            DurableFile.rename(retained, siblingPath(DELETED_SUFFIX));
+        } catch (IOException e) {
+            throw new PostgresException("Cannot delete the old data in " + retained + ": " + e.getMessage(), e);
+        }
+        finishDeleting();
+    }
+
+    public void finishDeleting() throws PostgresException {
+        try {
+            FileTree.delete(siblingPath(DELETED_SUFFIX));
+        } catch (IOException e) {
+            throw new PostgresException("Cannot delete old data: " + e.getMessage(), e);
+        }
+    }
+
+    private Optional<Instant> retainedSince(Path path) {
+        String name = String.valueOf(path.getFileName());
+        String prefix = data.getFileName() + retainedInfix();
+        if (!name.startsWith(prefix)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(TIMESTAMP_FORMAT.parse(name.substring(prefix.length()), Instant::from));
+        } catch (DateTimeParseException e) {
+            return Optional.empty(); // The agent did not create this directory.
+        }
+    }
+
+    private static String retainedInfix() {
+        return ".replaced-";
+    }
+
+    private Path siblingPath(String suffix) {
+        return parentDirectory().resolve(data.getFileName() + suffix);
+    }
+
+    private Path parentDirectory() {
+        Path parent = data.getParent();
+        if (parent == null) {
+            throw new IllegalStateException("The data directory must not be the root directory");
+        }
+        return parent;
+    }
+}

@@ -1,0 +1,338 @@
+package dev.holdfast.agent.postgres.clone;
+
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Archives WAL that PostgreSQL does not: segments that a primary had completed but not archived when it stopped. A
+ * standby archives nothing, discards what it had left as a primary, and treats all received WAL as archived. A former
+ * primary therefore archives its leftover WAL here, including WAL in replaced data directories. A promoted node
+ * archives received WAL that the archive lacks, because the former primary's disk may be lost. Not thread-safe, except
+ * for {@link #error}.
+ */
+public final class LeftoverWalArchiver {
+
+    private static final Logger log = LoggerFactory.getLogger(LeftoverWalArchiver.class);
+
+    private static final String READY_SUFFIX = ".ready";
+
+    private static final String DONE_SUFFIX = ".done";
+
+    private static final int TIMELINE_DIGITS = 8;
+
+    private static final Pattern WAL_FILE = Pattern.compile("[0-9A-F]{8}.*");
+
+    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("%([pfr%])");
+
+    /** The value for {@code %r}, which lets a command clean up nothing. */
+    private static final String ZERO_RESTART_POINT = "0".repeat(24);
+
+    /** A temporary file in {@code pg_wal} that receives an archived file for comparison. */
+    private static final String COMPARISON_FILE = "holdfast.archived";
+
+    /** Applies to each file. */
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+
+    /** After this many failures, the archive is not used until the next pass. */
+    private static final int MAX_FAILURES_PER_PASS = 3;
+
+    /** Older WAL that the archive lacks is assumed to have been removed on purpose. */
+    private static final Duration RECENT_PROMOTION = Duration.ofDays(1);
+
+    private final LocalServer local;
+    private final PostgresBinaries binaries;
+    private final DataDirectorySwap swap;
+    private final InstantSource clock;
+    private volatile Optional<String> error = Optional.empty();
+    private Optional<String> lastFailedFile = Optional.empty();
+    private long checkedTimeline;
+
+    public LeftoverWalArchiver(
+            LocalServer local, PostgresBinaries binaries, DataDirectorySwap swap, InstantSource clock) {
+        this.local = local;
+        this.binaries = binaries;
+        this.swap = swap;
+        this.clock = clock;
+    }
+
+    /** Returns what cannot be archived and why, or empty if there is no error. */
+    public Optional<String> lastError() {
+        return error;
+    }
+
+    /** Runs one pass. Failures are retried in the next pass. */
+    public void archiveLeftovers() throws PostgresException, InterruptedException {
+        if (!local.isRunning()) {
+            return;
+        }
+        Optional<Long> timeline = local.walDirectory().newestTimeline();
+        if (timeline.isEmpty()) {
+            return;
+        }
+        Pass pass = new Pass(timeline.get());
+        for (Path retained : swap.retainedDirectories()) {
+            pass.archiveReadyFiles(retained);
+        }
+        if (local.dataDirectory().hasStandbySignal()) {
+            pass.archiveReadyFiles(local.dataDirectory().path());
+        } else if (timeline.get() != checkedTimeline) {
+            pass.archiveReceived();
+        }
+        pass.reportResult();
+    }
+
+    /** The state of one pass. */
+    private final class Pass {
+
+        private final long timeline;
+        private final Optional<String> command;
+        private int archived;
+        private int failures;
+        private Optional<String> firstFailed = Optional.empty();
+        private String reason = "";
+
+        Pass(long timeline) throws PostgresException {
+            this.timeline = timeline;
+            this.command = local.sqlClient()
+                    .queryValue(
+                            local.timeouts().call(),
+                            "SELECT current_setting('archive_command') WHERE current_setting('archive_mode') = 'on'")
+                    .filter(text -> !text.isBlank());
+        }
+
+        /**
+         * Archives a former primary's unarchived files. Skips the current timeline, for which another version of a file
+         * may exist.
+         */
+        void archiveReadyFiles(Path data) throws PostgresException, InterruptedException {
+            for (String file : filesWithStatus(data, READY_SUFFIX)) {
+                if (!local.isRunning()) {
+                    return; // The data directory may be about to be copied.
+                }
+                if (Long.parseLong(file.substring(0, TIMELINE_DIGITS), 16) < timeline && archive(data, file)) {
+                    markArchived(data, file);
+                }
+            }
+        }
+
+        /**
+         * Archives WAL that was received before the promotion and is missing from the archive. The former primary
+         * archived in sequence, so all files older than an archived one are also archived.
+         */
+        void archiveReceived() throws PostgresException, InterruptedException {
+            if (command.isPresent() && wasRecentlyPromoted()) {
+                if (local.settings().restoreCommand().isEmpty()) {
+                    log.warn(
+                            "Cannot check the archive for missing WAL of the former primary: restore-command is not set");
+                } else {
+                    for (String file : findMissingSegments()) {
+                        if (!local.isRunning()) {
+                            return; // Checked again when the server is running.
+                        }
+                        archive(local.dataDirectory().path(), file);
+                    }
+                }
+            }
+            if (failures == 0) {
+                checkedTimeline = timeline;
+            }
+        }
+
+        private boolean wasRecentlyPromoted() throws PostgresException {
+            Path history = walDirectory(local.dataDirectory().path()).resolve(TimelineHistory.fileName(timeline));
+            try {
+                Instant since = Files.getLastModifiedTime(history).toInstant();
+                return since.plus(RECENT_PROMOTION).isAfter(clock.instant());
+            } catch (NoSuchFileException e) {
+                return false; // The first timeline has no history file.
+            } catch (IOException e) {
+                throw new PostgresException(
+                        "Cannot read the modification time of " + history + ": " + e.getMessage(), e);
+            }
+        }
+
+        private Deque<String> findMissingSegments() throws PostgresException, InterruptedException {
+            Path data = local.dataDirectory().path();
+            List<String> newestFirst = filesWithStatus(data, DONE_SUFFIX).stream()
+                    .filter(file -> SEGMENT.matcher(file).matches())
+                    .filter(file -> Long.parseLong(file.substring(0, TIMELINE_DIGITS), 16) < timeline)
+                    .filter(file -> Files.exists(walDirectory(data).resolve(file)))
+                    .sorted(Comparator.comparing((String file) -> file.substring(TIMELINE_DIGITS))
+                            .thenComparing(Comparator.naturalOrder())
+                            .reversed())
+                    .toList();
+            Deque<String> missing = new ArrayDeque<>();
+            for (String file : newestFirst) {
+                if (isArchived(data, file)) {
+                    break;
+                }
+                missing.addFirst(file);
+            }
+            return missing;
+        }
+
+        /**
+         * Returns whether the file is now archived. An identical file that is already in the archive counts as success.
+         */
+        private boolean archive(Path data, String file) throws PostgresException, InterruptedException {
+            if (command.isEmpty()
+                    || failures >= MAX_FAILURES_PER_PASS
+                    || Files.notExists(walDirectory(data).resolve(file))) {
+                return false;
+            }
+            boolean inPlace = data.equals(local.dataDirectory().path());
+            String path = inPlace
+                    ? "pg_wal/" + file
+                    : walDirectory(data).resolve(file).toString();
+            try {
+                run(expandPlaceholders(command.get(), path, file));
+                archived++;
+                return true;
+            } catch (PostgresException e) {
+                if (isArchived(data, file)) {
+                    return true;
+                }
+                failures++;
+                if (firstFailed.isEmpty()) {
+                    firstFailed = Optional.of(file);
+                    reason = "Cannot archive the WAL of a former primary, starting at " + file + " in " + data + ": "
+                            + e.getMessage();
+                }
+                return false;
+            }
+        }
+
+        /**
+         * Reports an error only if a file fails twice in a row, because another node may be archiving the same file.
+         */
+        void reportResult() {
+            if (archived > 0) {
+                log.info("Archived {} WAL files of a former primary", archived);
+            }
+            boolean isStuck = firstFailed.isPresent() && firstFailed.equals(lastFailedFile);
+            if (isStuck && error.isEmpty()) {
+                log.warn("{}", reason);
+            }
+            error = isStuck ? Optional.of(reason) : Optional.empty();
+            lastFailedFile = firstFailed;
+        }
+    }
+
+    private boolean isArchived(Path data, String file) throws PostgresException, InterruptedException {
+        Optional<String> restore = local.settings().restoreCommand();
+        Path fetched = walDirectory(local.dataDirectory().path()).resolve(COMPARISON_FILE);
+        try {
+            if (restore.isEmpty()) {
+                return false;
+            }
+            Files.deleteIfExists(fetched);
+            try {
+                run(expandPlaceholders(restore.get(), "pg_wal/" + COMPARISON_FILE, file));
+                return Files.exists(fetched)
+                        && Files.mismatch(fetched, walDirectory(data).resolve(file)) < 0;
+            } finally {
+                Files.deleteIfExists(fetched);
+            }
+        } catch (PostgresException e) {
+            log.debug("{} is not in the archive: {}", file, e.getMessage());
+            return false;
+        } catch (IOException e) {
+            throw new PostgresException("Cannot compare " + file + " with the archived file: " + e.getMessage(), e);
+        }
+    }
+
+    /** Runs the command as PostgreSQL does: in the data directory, and as the same user. */
+    private void run(String command) throws PostgresException, InterruptedException {
+        binaries.runIn(local.dataDirectory().path(), List.of("sh", "-c", command), COMMAND_TIMEOUT);
+    }
+
+    /**
+     * Expands the placeholders of an archive or restore command.
+     *
+     * @param path the value for {@code %p}
+     */
+    static String expandPlaceholders(String command, String path, String file) {
+        return PLACEHOLDER
+                .matcher(command)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        switch (found.group(1)) {
+                            case "p" -> path;
+                            case "f" -> file;
+                            case "r" -> ZERO_RESTART_POINT;
+                            default -> "%";
+                        }));
+    }
+
+    /** Returns the WAL files that have this archive status, oldest first. */
+    private static List<String> filesWithStatus(Path data, String suffix) throws PostgresException {
+        Path statusDirectory = archiveStatusDirectory(data);
+        try (Stream<Path> files = Files.list(statusDirectory)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name ->
+                            name.endsWith(suffix) && WAL_FILE.matcher(name).matches())
+                    .map(name -> name.substring(0, name.length() - suffix.length()))
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + statusDirectory + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void markArchived(Path data, String file) throws PostgresException {
+        Path statusDirectory = archiveStatusDirectory(data);
+        try {
+            Files.move(
+                    statusDirectory.resolve(file + READY_SUFFIX),
+                    statusDirectory.resolve(file + DONE_SUFFIX),
+                    StandardCopyOption.REPLACE_EXISTING);
+        } catch (NoSuchFileException e) {
+            log.debug("{} was removed concurrently", file);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot mark " + file + " as archived: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the names of the WAL files that are waiting to be archived. */
+    static List<String> unarchivedFiles(Path data) throws PostgresException {
+        return filesWithStatus(data, READY_SUFFIX);
+    }
+
+    /** Marks all files as archived. Used for a copy, whose original is archived separately. */
+    static void markAllArchived(Path data) throws PostgresException {
+        for (String file : filesWithStatus(data, READY_SUFFIX)) {
+            markArchived(data, file);
+        }
+    }
+
+    private static Path walDirectory(Path data) {
+        return data.resolve("pg_wal");
+    }
+
+    private static Path archiveStatusDirectory(Path data) {
+        return walDirectory(data).resolve("archive_status");
+    }
+}

@@ -1,0 +1,264 @@
+package dev.holdfast.agent.postgres.config;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.ControlFile;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.replication.FencingToken;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads and writes files in a PostgreSQL data directory. Every change is durable when its method returns. */
+public final class DataDirectory {
+
+    private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
+
+    private static final String STANDBY_SIGNAL = "standby.signal";
+
+    /** Files that belong to the user. A copy of another node's data does not replace them. */
+    public static final List<String> USER_CONFIGURATION_FILES = List.of(
+            "postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf", "server.crt", "server.key");
+
+    /** Stored in the data directory, so that it is swapped atomically with the data. */
+    private static final String CLONED_BY = "holdfast.cloned-by";
+
+    private static final int CLONED_BY_FIELDS = 3;
+
+    /** Base backups omit files with this prefix. */
+    private static final String STORAGE_PROBE = "pgsql_tmp.holdfast.probe";
+
+    private final Path path;
+    private final Path configuration;
+
+    public DataDirectory(Path path, Path configuration) {
+        this.path = path;
+        this.configuration = configuration;
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    Path managedSettingsFile() {
+        return configuration.resolve(ManagedSettings.FILE);
+    }
+
+    public boolean exists() {
+        return Files.exists(path.resolve("PG_VERSION"));
+    }
+
+    public int majorVersion() throws PostgresException {
+        return runFileOperation(
+                "read PG_VERSION",
+                () -> Integer.parseInt(
+                        Files.readString(path.resolve("PG_VERSION")).strip()));
+    }
+
+    public ControlFile readControlFile() throws PostgresException {
+        return ControlFile.read(path);
+    }
+
+    public boolean hasStandbySignal() {
+        return Files.exists(path.resolve(STANDBY_SIGNAL));
+    }
+
+    /** Returns whether the directory links to tablespaces in other locations. */
+    public boolean hasTablespaces() throws PostgresException {
+        return runFileOperation("list tablespaces", () -> !FileTree.isAbsentOrEmpty(path.resolve("pg_tblspc")));
+    }
+
+    /** Ensures that the server starts as a standby, regardless of who starts it. */
+    public void createStandbySignal() throws PostgresException {
+        runFileOperation("create " + STANDBY_SIGNAL, () -> {
+            if (!hasStandbySignal()) {
+                DurableFile.write(path.resolve(STANDBY_SIGNAL), "");
+            }
+            return path;
+        });
+    }
+
+    public void removeStandbySignal() throws PostgresException {
+        runFileOperation("remove " + STANDBY_SIGNAL, () -> {
+            DurableFile.delete(path.resolve(STANDBY_SIGNAL));
+            return path;
+        });
+    }
+
+    /**
+     * Writes the managed settings and the {@code pg_hba.conf} block. Adds an include directive to
+     * {@code postgresql.conf} once.
+     */
+    public void configure(
+            ManagedSettings settings,
+            EngineSettings.Credentials credentials,
+            EngineSettings.Network network,
+            boolean clientsBlocked)
+            throws PostgresException {
+        runFileOperation("write the managed settings", () -> {
+            if (settings.upstreamConnection().isPresent()) {
+                writePasswordFile(settings.upstreamConnection().get().passwordFileContent());
+            }
+            DurableFile.writeOwnedBy(path, managedSettingsFile(), settings.render());
+            Path main = configuration.resolve("postgresql.conf");
+            String content = Files.readString(main);
+            if (content.lines().map(String::strip).noneMatch(ManagedSettings.INCLUDE::equals)) {
+                DurableFile.replaceContent(
+                        main,
+                        content + "\n# Added by the Holdfast node-agent to include the settings that it manages.\n"
+                                + ManagedSettings.INCLUDE + "\n");
+            }
+            Path hba = configuration.resolve("pg_hba.conf");
+            String entries = Files.readString(hba);
+            String desired = HbaBlock.applyTo(
+                    entries,
+                    credentials.username(),
+                    credentials.tls().isRequired(),
+                    network.replicationNetworks(),
+                    network.hba(),
+                    clientsBlocked);
+            if (!desired.equals(entries)) {
+                DurableFile.replaceContent(hba, desired);
+            }
+            return path;
+        });
+    }
+
+    /** Writes and flushes a file in the data directory and in {@code pg_wal}, which may be on different file systems. */
+    public void probeStorage() throws IOException {
+        for (Path directory : List.of(path, path.resolve("pg_wal"))) {
+            Path file = directory.resolve(STORAGE_PROBE);
+            try {
+                if (Files.notExists(file)) {
+                    DurableFile.writeOwnedBy(path, file, "0");
+                }
+            } catch (IOException e) {
+                // Without space or inodes for a new file, PostgreSQL may still commit by reusing WAL segments.
+                log.debug("Cannot create {}", file, e);
+                continue;
+            }
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+                channel.write(ByteBuffer.wrap(new byte[] {'0'}), 0);
+                channel.force(false);
+            } catch (AccessDeniedException e) {
+                // It was restored with another owner, and is created again by the next probe.
+                Files.delete(file);
+            }
+        }
+    }
+
+    private void writePasswordFile(String desired) throws IOException {
+        // Earlier versions used this name, which base backups include.
+        Files.deleteIfExists(path.resolve("holdfast.pgpass"));
+        Path file = path.resolve(ManagedSettings.PASSWORD_FILE);
+        if (!Files.exists(file) || !Files.readString(file).equals(desired)) {
+            DurableFile.write(file, desired);
+        }
+    }
+
+    /**
+     * Configures this copy so that PostgreSQL's tools use the original's configuration. That may be outside the data
+     * directory, where some versions of {@code pg_rewind} do not find it, and may set {@code data_directory} to the
+     * original.
+     */
+    public void configureAsCopy(Path originalConfiguration, Optional<String> restoreCommand) throws PostgresException {
+        runFileOperation("write the settings of the copy", () -> {
+            DurableFile.write(
+                    path.resolve("postgresql.conf"),
+                    "include " + ManagedSettings.quote(originalConfiguration.resolve("postgresql.conf") + "")
+                            + "\ndata_directory = " + ManagedSettings.quote(path + "") + "\nrestore_command = "
+                            + ManagedSettings.quote(restoreCommand.orElse("")) + "\n");
+            return path;
+        });
+    }
+
+    /** Returns whether {@code pg_hba.conf} rejects all connections except those of the agents. */
+    public boolean areClientsBlocked() throws PostgresException {
+        return runFileOperation(
+                "read pg_hba.conf",
+                () -> HbaBlock.blocksClients(Files.readString(configuration.resolve("pg_hba.conf"))));
+    }
+
+    /** Copies the user's configuration files from another data directory of this node. */
+    public void copyUserConfigurationFrom(Path other) throws PostgresException {
+        runFileOperation("copy the configuration files from " + other, () -> {
+            for (String name : USER_CONFIGURATION_FILES) {
+                if (Files.exists(other.resolve(name))) {
+                    Files.copy(other.resolve(name), path.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+                    DurableFile.copyOwner(path, path.resolve(name));
+                    try (FileChannel copy = FileChannel.open(path.resolve(name))) {
+                        copy.force(true);
+                    }
+                }
+            }
+            return path;
+        });
+    }
+
+    /** Returns whether the managed settings on disk equal these. */
+    public boolean hasSettings(ManagedSettings settings) throws PostgresException {
+        Path file = managedSettingsFile();
+        return runFileOperation(
+                "read the managed settings",
+                () -> Files.exists(file) && Files.readString(file).equals(settings.render()));
+    }
+
+    /** Returns whether this is a copy that has never been started, and so has not diverged from its source. */
+    public boolean hasBackupLabel() {
+        return Files.exists(path.resolve("backup_label"));
+    }
+
+    /** Records the fencing token of the command that cloned this directory. An empty token removes the record. */
+    public void markCloned(NodeId node, Optional<FencingToken> token) throws PostgresException {
+        runFileOperation("update " + CLONED_BY, () -> {
+            Path file = path.resolve(CLONED_BY);
+            if (token.isPresent()) {
+                DurableFile.write(
+                        file,
+                        node + " " + token.get().epoch() + " " + token.get().step() + "\n");
+            } else {
+                DurableFile.delete(file);
+            }
+            return path;
+        });
+    }
+
+    /**
+     * Returns the fencing token of the command that cloned this directory. Empty for original data and for a copy that
+     * another node made.
+     */
+    public Optional<FencingToken> clonedBy(NodeId node) throws PostgresException {
+        Path file = path.resolve(CLONED_BY);
+        return runFileOperation("read " + file, () -> {
+            String[] fields =
+                    Files.exists(file) ? Files.readString(file).strip().split(" ", -1) : new String[0];
+            return fields.length == CLONED_BY_FIELDS && fields[0].equals(node.value())
+                    ? Optional.of(new FencingToken(Long.parseLong(fields[1]), Long.parseLong(fields[2])))
+                    : Optional.empty();
+        });
+    }
+
+    private interface FileOperation<T> {
+        T run() throws IOException;
+    }
+
+    private <T> T runFileOperation(String description, FileOperation<T> operation) throws PostgresException {
+        try {
+            return operation.run();
+        } catch (IOException | NumberFormatException e) {
+            throw new PostgresException(path + ": cannot " + description + ": " + e, e);
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package dev.holdfast.agent.postgres.config;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.postgres.NodeParameters.RejectedParameters;
+import dev.holdfast.model.postgres.ServerParameters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Persists the parameters that the cluster declares for this server: the desired set, and the last set with which the
+ * server started. The agent reverts to the latter if the server cannot start with the former.
+ */
+public final class DeclaredParameters {
+
+    private static final JsonMapper MAPPER = HoldfastJson.jsonMapper();
+
+    private final Path file;
+    private final Map<String, String> agentParameters;
+
+    public DeclaredParameters(EngineSettings settings) {
+        this.file = settings.logFile().resolveSibling("parameters.json");
+        this.agentParameters = settings.parameters();
+    }
+
+    /**
+     * The content of {@code parameters.json}.
+     *
+     * @param rejected the set that was last rolled back; empty after another set was requested
+     * @param standbyMinimums the primary's values when this node was cloned, below which a standby does not start; cleared
+     *     when parameters are requested
+     * @param previous the previous desired set, for as long as a running server may still use it
+     */
+    public record StoredParameters(
+            Map<String, String> desired,
+            Map<String, String> lastKnownGood,
+            Optional<RejectedParameters> rejected,
+            Map<String, String> standbyMinimums,
+            Optional<Map<String, String>> previous) {
+
+        static final StoredParameters EMPTY =
+                new StoredParameters(Map.of(), Map.of(), Optional.empty(), Map.of(), Optional.empty());
+
+        public StoredParameters {
+            desired = Map.copyOf(desired);
+            lastKnownGood = Map.copyOf(lastKnownGood);
+            standbyMinimums = Map.copyOf(requireNonNullElse(standbyMinimums, Map.of()));
+            previous = previous.map(Map::copyOf);
+        }
+
+        /** Returns whether there is nothing to revert. */
+        public boolean matchesLastKnownGood() {
+            return desired.equals(lastKnownGood);
+        }
+
+        /**
+         * Returns the digest of the server's parameters, ignoring pending restarts. Empty while a change is incomplete.
+         */
+        public String digest() {
+            return previous.isPresent() ? "" : ServerParameters.digest(desired);
+        }
+
+        /** Returns the names of the parameters that the declaration controls. */
+        public Set<String> names() {
+            Set<String> names = new HashSet<>(desired.keySet());
+            names.addAll(lastKnownGood.keySet());
+            return names;
+        }
+    }
+
+    public StoredParameters load() throws PostgresException {
+        try {
+            return Files.exists(file)
+                    ? MAPPER.readValue(Files.readString(file), StoredParameters.class)
+                    : StoredParameters.EMPTY;
+        } catch (IOException | JacksonException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns the parameters to write to the configuration. The cluster's parameters take precedence over the agent's.
+     */
+    public Map<String, String> effectiveParameters() throws PostgresException {
+        Map<String, String> all = new HashMap<>(agentParameters);
+        StoredParameters stored = load();
+        all.putAll(stored.desired());
+        stored.standbyMinimums().forEach((name, value) -> all.merge(name, value, DeclaredParameters::max));
+        return all;
+    }
+
+    /**
+     * Records the desired parameters before they are applied. The running server's values are unknown until
+     * {@link #completeChange}.
+     */
+    public void beginChange(Map<String, String> parameters) throws PostgresException {
+        StoredParameters stored = load();
+        Map<String, String> previous = stored.previous().orElse(stored.desired());
+        save(new StoredParameters(
+                parameters, stored.lastKnownGood(), Optional.empty(), Map.of(), Optional.of(previous)));
+    }
+
+    /** Restores the parameters that were desired before the change. */
+    public void rollBack(StoredParameters before) throws PostgresException {
+        Map<String, String> previous = before.previous().orElse(before.desired());
+        save(new StoredParameters(
+                previous, before.lastKnownGood(), before.rejected(), before.standbyMinimums(), Optional.of(previous)));
+    }
+
+    /** Records that the server has loaded the desired parameters, or will load them when it starts. */
+    public void completeChange() throws PostgresException {
+        StoredParameters stored = load();
+        save(new StoredParameters(
+                stored.desired(),
+                stored.lastKnownGood(),
+                stored.rejected(),
+                stored.standbyMinimums(),
+                Optional.empty()));
+    }
+
+    /**
+     * Records the primary's values, because its clone starts as a standby only with values that are at least as high.
+     */
+    public void setStandbyMinimums(Map<String, String> primaryValues) throws PostgresException {
+        StoredParameters stored = load();
+        save(new StoredParameters(
+                stored.desired(), stored.lastKnownGood(), stored.rejected(), primaryValues, stored.previous()));
+    }
+
+    private static String max(String one, String other) {
+        try {
+            return Long.parseLong(one.strip()) >= Long.parseLong(other.strip()) ? one : other;
+        } catch (NumberFormatException e) {
+            return one; // The agent's value is not a plain number; PostgreSQL reports it if it is invalid.
+        }
+    }
+
+    /** Records that the server runs with all desired parameters. */
+    public void markKnownGood() throws PostgresException {
+        StoredParameters stored = load();
+        if (!stored.matchesLastKnownGood()) {
+            save(new StoredParameters(
+                    stored.desired(),
+                    stored.desired(),
+                    stored.rejected(),
+                    stored.standbyMinimums(),
+                    stored.previous()));
+        }
+    }
+
+    /** Reverts to the parameters with which the server last started. */
+    public void revertToLastKnownGood(String reason) throws PostgresException {
+        StoredParameters stored = load();
+        RejectedParameters rejected = new RejectedParameters(ServerParameters.digest(stored.desired()), reason);
+        save(new StoredParameters(
+                stored.lastKnownGood(),
+                stored.lastKnownGood(),
+                Optional.of(rejected),
+                stored.standbyMinimums(),
+                Optional.empty()));
+    }
+
+    /** Records that these parameters were rejected, without changing the desired ones. */
+    public void markRejected(Map<String, String> parameters, String reason) throws PostgresException {
+        StoredParameters stored = load();
+        save(new StoredParameters(
+                stored.desired(),
+                stored.lastKnownGood(),
+                Optional.of(new RejectedParameters(ServerParameters.digest(parameters), reason)),
+                stored.standbyMinimums(),
+                stored.previous()));
+    }
+
+    public void save(StoredParameters stored) throws PostgresException {
+        try {
+            DurableFile.write(file, MAPPER.writeValueAsString(stored));
+        } catch (IOException e) {
+            throw new PostgresException("Cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.holdfast.agent.postgres.engine;
+
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.model.policy.ConsistencyCheck;
+import dev.holdfast.model.postgres.Lsn;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs a cluster's consistency checks in a read-only transaction with read-only privileges, so that a mistake in a
+ * check does no harm. This is not a security boundary: users who declare clusters can also set server parameters.
+ */
+final class ConsistencyCheckExecutor {
+
+    /**
+     * In characters. The failover report includes the results of both nodes, so a check that compares more should
+     * return a digest.
+     */
+    private static final int MAX_RESULT_LENGTH = 1000;
+
+    /** Lets the statement timeout, which has a clear error message, expire before the socket timeout. */
+    private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofSeconds(2);
+
+    /**
+     * With row_security off, a query fails if policies would hide rows. Otherwise those rows would be missing on both
+     * nodes unnoticed.
+     */
+    private static final String RESTRICT_SESSION =
+            "SET LOCAL ROLE pg_read_all_data; SET LOCAL row_security = off; SET LOCAL timezone = 'UTC'";
+
+    private final LocalServer local;
+
+    ConsistencyCheckExecutor(LocalServer local) {
+        this.local = local;
+    }
+
+    /** Waits until the standby has replayed WAL up to the position. */
+    void awaitReplay(Lsn position, Duration timeout) throws PostgresException, InterruptedException {
+        boolean replayed = local.poller()
+                .pollUntil(
+                        timeout,
+                        () -> local.sqlClient()
+                                .queryValue(local.timeouts().call(), "SELECT pg_last_wal_replay_lsn()")
+                                .map(Lsn::parse)
+                                .filter(end -> !end.isBefore(position))
+                                .isPresent());
+        if (!replayed) {
+            throw new PostgresException(
+                    "the standby has not replayed WAL up to " + position + " within " + timeout.toMillis() + " ms");
+        }
+    }
+
+    /** Runs the check and returns its single row as text. */
+    String execute(ConsistencyCheck check, Duration timeout) throws PostgresException {
+        try (Connection connection = local.sqlClient().connect(check.database(), timeout.plus(SOCKET_TIMEOUT_MARGIN))) {
+            connection.setReadOnly(true);
+            connection.setAutoCommit(false);
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(RESTRICT_SESSION);
+                statement.execute("SET LOCAL statement_timeout = " + timeout.toMillis());
+                statement.setEscapeProcessing(false);
+                statement.setMaxRows(2);
+                try (ResultSet rows = statement.executeQuery(check.sql())) {
+                    return readSingleRow(rows);
+                }
+            }
+        } catch (SQLException e) {
+            throw new PostgresException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static String readSingleRow(ResultSet rows) throws SQLException, PostgresException {
+        if (!rows.next()) {
+            throw new PostgresException("the query must return exactly one row (got no rows)");
+        }
+        List<String> columns = new ArrayList<>();
+        for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+            columns.add(String.valueOf(rows.getString(column)));
+        }
+        if (rows.next()) {
+            throw new PostgresException("the query must return exactly one row (got several rows)");
+        }
+        String text = String.join(", ", columns);
+        if (text.length() > MAX_RESULT_LENGTH) {
+            throw new PostgresException("the result must be at most " + MAX_RESULT_LENGTH + " characters long (got "
+                    + text.length() + "); return its md5() instead");
+        }
+        return text;
+    }
+}

@@ -1,0 +1,612 @@
+package dev.holdfast.agent.postgres.engine;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.postgres.ActionResult;
+import dev.holdfast.agent.postgres.ControlFile;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.Poller;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
+import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
+import dev.holdfast.agent.postgres.clone.InPlaceRewind;
+import dev.holdfast.agent.postgres.clone.LeftoverWalArchiver;
+import dev.holdfast.agent.postgres.config.DriftLog;
+import dev.holdfast.agent.postgres.config.SettingOverrides;
+import dev.holdfast.agent.postgres.process.GracefulShutdown;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.RestartTracker;
+import dev.holdfast.agent.postgres.process.ServerLog;
+import dev.holdfast.agent.postgres.process.ServerMonitor;
+import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.agent.postgres.replication.DivergedWalTracker;
+import dev.holdfast.agent.postgres.replication.DurabilityAudit;
+import dev.holdfast.agent.postgres.replication.FailoverPrerequisites;
+import dev.holdfast.agent.postgres.replication.Promoter;
+import dev.holdfast.agent.postgres.replication.StandbySetup;
+import dev.holdfast.agent.postgres.replication.SyncQuorumApplier;
+import dev.holdfast.agent.postgres.replication.WriteVerifier;
+import dev.holdfast.agent.process.UnprivilegedUser;
+import dev.holdfast.api.agent.AgentReport;
+import dev.holdfast.api.agent.CheckRequest;
+import dev.holdfast.api.agent.CheckResponse;
+import dev.holdfast.api.agent.ReloadResponse;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.DivergedWal;
+import dev.holdfast.model.postgres.Drift;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.NodeParameters;
+import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.SyncQuorum;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Performs the operations that commands request on the node's server. Every action is idempotent: after a crash at any
+ * step, it continues from the state that it finds. Actions must be called one at a time, and an interrupt cancels them.
+ * Queries such as {@link #observe} and {@link #isRunning} are safe at any time.
+ */
+public final class PostgresEngine {
+
+    private static final Logger log = LoggerFactory.getLogger(PostgresEngine.class);
+
+    /** The timeout for state queries, which the caller repeats soon. */
+    private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(1);
+
+    private final EngineSettings settings;
+    private final PostgresBinaries binaries;
+    private final InstantSource clock;
+    private final LocalServer local;
+    private final DataDirectorySwap swap;
+    private final DivergedWalTracker divergedWal;
+    private final LeftoverWalArchiver walArchiver;
+    private final StandbySetup standbySetup;
+    private final SyncQuorumApplier quorumApplier;
+    private final Promoter promoter;
+    private final GracefulShutdown shutdown;
+    private final RestartTracker restartTracker;
+    private final ParameterApplier parameterApplier;
+    private final ConsistencyCheckExecutor checks;
+    private final DurabilityAudit audit;
+    private final FailoverPrerequisites prerequisites;
+
+    private PostgresEngine(
+            EngineSettings settings, PostgresBinaries binaries, Poller poller, InstantSource clock, Runnable onChange) {
+        this.settings = settings;
+        this.binaries = binaries;
+        this.clock = clock;
+        this.local = new LocalServer(settings, binaries, poller, new DriftLog(clock, poller::now), onChange);
+        this.audit = new DurabilityAudit(local);
+        this.prerequisites = new FailoverPrerequisites(local);
+
+        this.swap = new DataDirectorySwap(settings.data());
+        this.divergedWal = new DivergedWalTracker(settings.logFile().resolveSibling("diverged-tail.json"), local);
+        this.walArchiver = new LeftoverWalArchiver(local, binaries, swap, clock);
+        DataDirectoryCopier copier = new DataDirectoryCopier(settings, binaries, swap);
+        this.standbySetup = new StandbySetup(
+                local, swap, copier, new InPlaceRewind(local, binaries, swap, copier), divergedWal, clock);
+        this.quorumApplier = new SyncQuorumApplier(
+                local, work -> Thread.ofVirtual().name("sync-quorum").start(work));
+        this.promoter = new Promoter(local, quorumApplier, onChange);
+        this.shutdown = new GracefulShutdown(local);
+        this.restartTracker = new RestartTracker(settings);
+        this.parameterApplier = new ParameterApplier(local, binaries);
+        this.checks = new ConsistencyCheckExecutor(local);
+    }
+
+    /**
+     * Creates the engine.
+     *
+     * @param onChange called on an arbitrary thread when the server exits or becomes a primary
+     */
+    public static PostgresEngine of(EngineSettings settings, Poller poller, InstantSource clock, Runnable onChange)
+            throws PostgresException {
+        Path directory = settings.binDir()
+                .or(() -> findInstalledBinDir())
+                .orElseThrow(() -> new PostgresException(
+                        "PostgreSQL was not found in the standard locations; set holdfast.agent.postgres.bin-dir"));
+        PostgresBinaries binaries =
+                new PostgresBinaries(directory, new UnprivilegedUser(settings.data(), settings.runAs()));
+        return new PostgresEngine(settings, binaries, poller, clock, onChange);
+    }
+
+    /** Initializes a new database cluster, and runs it as a primary without synchronous standbys. */
+    public ActionResult create() throws PostgresException, InterruptedException {
+        if (!local.dataDirectory().exists()) {
+            local.requireNoData();
+            binaries.majorVersion();
+            swap.discardStaging();
+            runInitdb(swap.stagingDirectory());
+            swap.swapIn(now());
+        }
+        if (!local.isRunning()) {
+            promoter.startNewPrimary();
+        }
+        return ActionResult.of("initialized a new database cluster");
+    }
+
+    /**
+     * Stops streaming persistently, and returns when the end of the server's WAL is known.
+     *
+     * @param syncQuorum the quorum that commits wait for if the server is promoted
+     */
+    public ActionResult detachStandby(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
+        standbySetup.detach(syncQuorum);
+        return ActionResult.of("detached from its upstream");
+    }
+
+    /** Returns whether the server is a standby without an upstream, and remains one after a restart. */
+    public boolean isDetached() throws PostgresException {
+        return local.isRunning() && standbySetup.isDetached(observe());
+    }
+
+    /** Like {@link #isDetached()}, for an existing observation. */
+    public boolean isDetached(ServerObservation observed) throws PostgresException {
+        return standbySetup.isDetached(observed);
+    }
+
+    /** Prepares a standby, which keeps streaming, for promotion with this quorum. */
+    public ActionResult preparePromotion(SyncQuorum syncQuorum, Endpoint upstream)
+            throws PostgresException, InterruptedException {
+        return promoter.prepare(syncQuorum, upstream);
+    }
+
+    public boolean isPrepared(SyncQuorum syncQuorum) throws PostgresException {
+        return local.isRunning() && Promoter.isPrepared(syncQuorum, observe());
+    }
+
+    /** Promotes a detached or prepared standby. The quorum applies from its first commit. */
+    public ActionResult promote(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
+        return promoter.promote(syncQuorum);
+    }
+
+    /** Cancels a requested promotion that may still complete. */
+    public void cancelPromotion() throws PostgresException, InterruptedException {
+        promoter.cancelPromotion();
+    }
+
+    /** Makes the server a streaming standby of the upstream, with the least invasive method. */
+    public ActionResult follow(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
+        return standbySetup.follow(upstream, token);
+    }
+
+    /** Returns whether the server streams from the upstream, and continues to after a restart. */
+    public boolean isFollowing(Endpoint upstream) throws PostgresException {
+        return local.isRunning() && standbySetup.isFollowing(upstream, observe());
+    }
+
+    /** Clones the upstream and streams from it. The old data is retained next to the data directory. */
+    public ActionResult reinitialize(Endpoint upstream, FencingToken token)
+            throws PostgresException, InterruptedException {
+        return standbySetup.reinitialize(upstream, token);
+    }
+
+    /** Returns the most recent measurements of diverged WAL that was replaced on this node, oldest first. */
+    public List<DivergedWal> divergedWal() throws PostgresException {
+        return divergedWal.recentDivergences();
+    }
+
+    /** Returns the fencing token of the command that cloned the current data, or empty for original data. */
+    public Optional<FencingToken> clonedBy() throws PostgresException {
+        return local.clonedBy();
+    }
+
+    /**
+     * Stops a primary for a switchover, like {@link #fence}. It keeps serving for as long as its checkpoint takes.
+     *
+     * @param lease the remaining lease; empty if the server needs none
+     */
+    public ActionResult stepDown(Optional<Duration> lease) throws PostgresException, InterruptedException {
+        shutdown.stepDown(lease);
+        return ActionResult.of("stopped");
+    }
+
+    /**
+     * Stops the server and its sessions. Its next start is as a standby without an upstream, regardless of who starts
+     * it.
+     */
+    public ActionResult fence(boolean fast) throws PostgresException, InterruptedException {
+        shutdown.fence(fast);
+        return ActionResult.of("stopped");
+    }
+
+    /** Kills the server promptly, regardless of any running action. Safe at any time. */
+    public void kill() throws PostgresException, InterruptedException {
+        local.kill();
+    }
+
+    /** Shuts the server down cleanly, without changing its role. */
+    public void shutDown() throws PostgresException, InterruptedException {
+        local.stop();
+    }
+
+    /**
+     * Shuts the server down cleanly for a restart, unless it was already restarted for this ID. If it is started
+     * externally in the meantime, it starts as a standby.
+     */
+    public void stopForRestart(String id) throws PostgresException, InterruptedException {
+        if (lastRestartId().filter(id::equals).isPresent()) {
+            return;
+        }
+        restartTracker.begin(id);
+        shutdown.stopForRestart();
+    }
+
+    /** Returns the ID of the last restart, if the running server was started after that restart began. */
+    public Optional<String> lastRestartId() throws PostgresException {
+        return restartTracker.lastCompletedId(local.isRunning());
+    }
+
+    /**
+     * Applies the parameters. On failure, the configuration is unchanged.
+     *
+     * @param upstream of a standby
+     */
+    public ActionResult applyParameters(Map<String, String> parameters, Optional<Endpoint> upstream)
+            throws PostgresException, InterruptedException {
+        return parameterApplier.configure(parameters, upstream);
+    }
+
+    public boolean isConfigured(Map<String, String> parameters) throws PostgresException {
+        return parameterApplier.isConfigured(parameters);
+    }
+
+    /** Returns the status of the declared parameters. The observation is empty if the server does not respond. */
+    public NodeParameters parameterStatus(Optional<ServerObservation> observed) throws PostgresException {
+        return parameterApplier.parameterStatus(observed);
+    }
+
+    /** Drops the replication slots of former standbys, and disconnects any client that uses them. */
+    public ActionResult dropSlots(Set<String> names) throws PostgresException, InterruptedException {
+        promoter.dropSlots(names);
+        return ActionResult.of("dropped: " + String.join(", ", new TreeSet<>(names)));
+    }
+
+    /** Returns whether no server process is running, and the next start is as a standby without an upstream. */
+    public boolean isFenced() throws PostgresException {
+        return !local.hasProcesses()
+                && (!local.dataDirectory().exists()
+                        || (local.dataDirectory().hasStandbySignal()
+                                && local.dataDirectory().hasSettings(local.standbySettings(Optional.empty()))));
+    }
+
+    /** Starts the server as a standby of the upstream, if any. Does not wait until it streams. */
+    public ActionResult resumeStandby(Optional<Endpoint> upstream) throws PostgresException, InterruptedException {
+        local.finishStopping();
+        local.requireStandby();
+        local.apply(local.standbySettings(upstream), false);
+        local.start();
+        return ActionResult.of("running as a standby");
+    }
+
+    /**
+     * Starts a primary again, and accepts clients when its synchronous standbys have all of its WAL.
+     *
+     * @throws PostgresException also if the server is stopped and its WAL ends before {@code minimumPosition}
+     */
+    public ActionResult resumePrimary(Optional<SyncQuorum> syncQuorum, Optional<WalPosition> minimumPosition)
+            throws PostgresException, InterruptedException {
+        return promoter.resume(syncQuorum, minimumPosition);
+    }
+
+    /** Writes and flushes a small file beside the data and the WAL. Blocks for as long as storage does. Safe at any time. */
+    public void probeStorage() throws IOException {
+        // A stopped server's directory may be in the middle of a copy or rewind.
+        if (local.isRunning()) {
+            local.dataDirectory().probeStorage();
+        }
+    }
+
+    /** Returns the most recent drift, oldest first. */
+    public List<Drift> recentDrifts() {
+        return local.driftLog().recentDrifts();
+    }
+
+    /** Returns whether {@code postgresql.auto.conf} overrides a setting that failover depends on. */
+    public boolean hasSettingOverrides() throws PostgresException {
+        return !new SettingOverrides(local.dataDirectory()).find().isEmpty();
+    }
+
+    /** Removes those overrides and reloads the running server. */
+    public void removeSettingOverrides() throws PostgresException {
+        local.removeOverrides(local.dataDirectory());
+        local.sqlClient().queryValue(settings.timeouts().call(), "SELECT pg_reload_conf()");
+    }
+
+    /** Returns a fault that would make the node fail its part in a failover, as of the last {@link #auditServer}. */
+    public Optional<String> failoverBlockedReason() {
+        return prerequisites.blockedReason();
+    }
+
+    /** Runs the checks that apply in both roles. For the same thread as {@link #auditDurability}. */
+    public void auditServer() throws PostgresException {
+        audit.checkFsync();
+        prerequisites.check();
+    }
+
+    /**
+     * Checks a primary for weakened commit settings and foreign WAL receivers. Call it from one thread; it may run
+     * concurrently with any action.
+     */
+    public void auditDurability(SyncQuorum quorum) throws PostgresException {
+        audit.run(quorum);
+    }
+
+    /** Returns whether the files on disk configure a primary with this quorum, as after a restart or reload. */
+    public boolean isConfiguredAsPrimary(Optional<SyncQuorum> syncQuorum) throws PostgresException {
+        return promoter.isConfiguredAsPrimary(syncQuorum);
+    }
+
+    /** Applies the quorum, and returns when no commit can be acknowledged by fewer standbys. */
+    public ActionResult applyQuorum(SyncQuorum syncQuorum) throws PostgresException, InterruptedException {
+        return promoter.applyQuorum(syncQuorum);
+    }
+
+    /** Returns whether all commits are known to wait for this quorum. */
+    public boolean isQuorumInEffect(SyncQuorum syncQuorum) throws PostgresException {
+        return local.isRunning()
+                && quorumApplier
+                        .effectiveQuorum(observe())
+                        .filter(effective -> effective.quorum().equals(syncQuorum))
+                        .isPresent();
+    }
+
+    /**
+     * Returns a primary's effective quorum with the given flush LSNs of its standbys, or empty if the quorum is
+     * unknown.
+     */
+    public Optional<AgentReport.Sender> senderReport(ServerObservation observed, Map<NodeId, Lsn> flushed) {
+        return quorumApplier
+                .effectiveQuorum(observed)
+                .map(effective -> new AgentReport.Sender(effective.quorum(), effective.since(), flushed));
+    }
+
+    /** Writes a row with this fencing token, waits for the synchronous standbys, and reads the row back. */
+    public ActionResult verifyWrite(FencingToken token) throws PostgresException {
+        WriteVerifier.verify(local.sqlClient(), settings.timeouts().call(), token);
+        return ActionResult.of("the test write was acknowledged and read back");
+    }
+
+    public boolean hasLedgerRow(FencingToken token) throws PostgresException {
+        return local.sqlClient()
+                .withConnection(settings.timeouts().call(), connection -> WriteVerifier.rowExists(connection, token));
+    }
+
+    /** Runs a consistency check. Changes nothing, and may run concurrently with any action. */
+    public CheckResponse check(CheckRequest request) throws InterruptedException {
+        try {
+            if (request.after().isPresent()) {
+                checks.awaitReplay(request.after().get(), request.timeout());
+                return CheckResponse.of(checks.execute(request.check(), request.timeout()), Optional.empty());
+            }
+            String result = checks.execute(request.check(), request.timeout());
+            // Everything that the query saw precedes this marker in the WAL.
+            return CheckResponse.of(result, Optional.of(writeWalMarker()));
+        } catch (PostgresException e) {
+            return CheckResponse.failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reloads the configuration files. Changes no file, and may run concurrently with any action. */
+    public ReloadResponse reload() throws InterruptedException {
+        try {
+            return parameterApplier.reload();
+        } catch (PostgresException e) {
+            return ReloadResponse.failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Rejects new client connections and terminates existing sessions. Commits that wait for a standby are never
+     * acknowledged.
+     */
+    public void blockClients(Optional<SyncQuorum> syncQuorum) throws PostgresException, InterruptedException {
+        promoter.blockClients(syncQuorum);
+    }
+
+    public void unblockClients(Optional<SyncQuorum> syncQuorum) throws PostgresException, InterruptedException {
+        promoter.unblockClients(syncQuorum);
+    }
+
+    public boolean areClientsBlocked() throws PostgresException {
+        return local.dataDirectory().exists() && local.dataDirectory().areClientsBlocked();
+    }
+
+    /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
+    public Lsn writeWalMarker() throws PostgresException {
+        return local.writeWalMarker();
+    }
+
+    /** Starts a stopped standby: directly, or like {@link #follow} if it may have diverged. */
+    public ActionResult restoreStandby(Optional<Endpoint> upstream, FencingToken token)
+            throws PostgresException, InterruptedException {
+        boolean canStartDirectly =
+                !local.unusableDataMarker().isSet() && local.dataDirectory().exists() && !local.hasPrimaryData();
+        return canStartDirectly || upstream.isEmpty() ? resumeStandby(upstream) : follow(upstream.get(), token);
+    }
+
+    /** Ensures that the server starts as a standby, regardless of who starts it. */
+    public void markAsStandby() throws PostgresException {
+        local.markAsStandby();
+    }
+
+    public boolean isRunning() {
+        return local.isRunning();
+    }
+
+    /** Returns whether {@code postmaster.pid} reports the server as ready. It may still be unresponsive. */
+    public boolean isReady() {
+        return local.isReady();
+    }
+
+    /** Returns whether any server process remains, including one that has outlived the postmaster. */
+    public boolean hasProcesses() {
+        return local.hasProcesses();
+    }
+
+    public boolean hasData() {
+        return local.dataDirectory().exists();
+    }
+
+    /** Returns whether the data directory contains {@code standby.signal}. */
+    public boolean isMarkedAsStandby() {
+        return local.dataDirectory().hasStandbySignal();
+    }
+
+    /** Returns whether the server is running as a primary, or was one when it last ran. */
+    public boolean hasPrimaryData() throws PostgresException {
+        return local.dataDirectory().exists() && local.hasPrimaryData();
+    }
+
+    /** Returns the system identifier, even if the server is stopped. Empty if there is no data directory. */
+    public Optional<String> systemIdentifier() throws PostgresException {
+        return local.dataDirectory().exists()
+                ? Optional.of(local.dataDirectory().readControlFile().systemIdentifier())
+                : Optional.empty();
+    }
+
+    public ServerObservation observe() throws PostgresException {
+        return local.observe();
+    }
+
+    /** Observes the server with a short timeout. Also fails if the server does not accept new connections. */
+    public ServerObservation observeQuickly() throws PostgresException {
+        local.pingCached(QUICK_TIMEOUT);
+        return local.observe(QUICK_TIMEOUT);
+    }
+
+    /** Returns the end of the shutdown checkpoint of a cleanly stopped primary, or empty for any other server. */
+    public Optional<WalPosition> cleanShutdownPosition() throws PostgresException {
+        if (local.isRunning() || !local.dataDirectory().exists()) {
+            return Optional.empty();
+        }
+        ControlFile control = local.dataDirectory().readControlFile();
+        if (control.state() != ControlFile.State.SHUT_DOWN) {
+            return Optional.empty();
+        }
+        return local.walDirectory()
+                .endOfRecord(control.timeline(), control.checkpoint())
+                .map(end -> new WalPosition(Math.toIntExact(control.timeline()), end));
+    }
+
+    /** Returns where the timeline started: zero for the first timeline, and empty if it is unknown. */
+    public Optional<Lsn> forkLsn(long timeline) throws PostgresException {
+        return local.walDirectory().forkLsn(timeline);
+    }
+
+    /**
+     * Returns this node's {@code sync_state} on the upstream, such as {@code sync}, {@code quorum} or {@code async}.
+     * Empty if it is not connected.
+     */
+    public Optional<String> synchronousStateAt(Endpoint upstream) throws PostgresException {
+        return local.clientFor(upstream)
+                .queryValue(
+                        settings.timeouts().call(),
+                        "SELECT sync_state FROM pg_stat_replication WHERE application_name = ?",
+                        settings.node().value());
+    }
+
+    /** Returns a monitor for frequent observations. The caller must close it. */
+    public ServerMonitor newMonitor() {
+        return new ServerMonitor(local, settings.timeouts().call());
+    }
+
+    public List<Path> retainedDirectories() throws PostgresException {
+        return swap.retainedDirectories();
+    }
+
+    /**
+     * Deletes replaced data directories that exceed the retention time or the number of copies, oldest first. Deletes
+     * nothing until the current data has proven usable. Blocks until the files are deleted.
+     */
+    public void deleteReplaced(Duration retention, int copies) throws PostgresException {
+        swap.finishDeleting();
+        // List them first, so that a directory that is replaced after this point is never included.
+        List<Path> expired = swap.expiredDirectories(retention, copies, now());
+        if (expired.isEmpty() || !local.isRunning()) {
+            return;
+        }
+        ServerObservation observed = local.observe();
+        if (observed.isStreaming() || !observed.inRecovery()) {
+            for (Path path : expired) {
+                log.info("Deleting the replaced data directory {}", path);
+                swap.delete(path);
+            }
+        }
+    }
+
+    /**
+     * Archives WAL that a former primary had completed but not archived, whether that was this node or its predecessor.
+     * Call it from one thread; it blocks for as long as the archive does.
+     */
+    public void archiveLeftoverWal() throws PostgresException, InterruptedException {
+        walArchiver.archiveLeftovers();
+    }
+
+    /** Returns which leftover WAL cannot be archived and why, or empty if there is no error. */
+    public Optional<String> archivingError() {
+        return walArchiver.lastError();
+    }
+
+    /** Rotates the server log, so that it does not grow without limit. */
+    public void rotateLog() throws PostgresException {
+        new ServerLog(settings.logFile()).rotate();
+    }
+
+    private void runInitdb(Path directory) throws PostgresException, InterruptedException {
+        Path passwordFile = directory.resolveSibling(directory.getFileName() + ".password");
+        binaries.createDirectory(directory);
+        try {
+            DurableFile.writeOwnedBy(
+                    directory, passwordFile, settings.credentials().password());
+            try {
+                binaries.run(
+                        "initdb",
+                        List.of(
+                                "-D",
+                                directory.toString(),
+                                "-U",
+                                settings.credentials().username(),
+                                "-A",
+                                "scram-sha-256",
+                                "--pwfile",
+                                passwordFile.toString(),
+                                "-E",
+                                "UTF8",
+                                "--locale=C",
+                                "--data-checksums"),
+                        Map.of(),
+                        settings.timeouts().start());
+            } finally {
+                Files.deleteIfExists(passwordFile);
+            }
+        } catch (IOException e) {
+            throw new PostgresException("Cannot create the new data directory: " + e.getMessage(), e);
+        }
+    }
+
+    private Instant now() {
+        return clock.instant();
+    }
+
+    private static Optional<Path> findInstalledBinDir() {
+        try {
+            return PostgresBinaries.findNewestBinDir();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

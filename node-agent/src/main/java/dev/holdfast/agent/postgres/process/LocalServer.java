@@ -1,0 +1,470 @@
+package dev.holdfast.agent.postgres.process;
+
+import dev.holdfast.agent.disk.FileTree;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.Poller;
+import dev.holdfast.agent.postgres.PostgresBinaries;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.ReplicationTls;
+import dev.holdfast.agent.postgres.config.DataDirectory;
+import dev.holdfast.agent.postgres.config.DeclaredParameters;
+import dev.holdfast.agent.postgres.config.DriftLog;
+import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.agent.postgres.config.SettingOverrides;
+import dev.holdfast.agent.postgres.wal.SlotWalLimit;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.replication.FencingToken;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The node's own PostgreSQL server: its process, its settings and its state. */
+public final class LocalServer {
+
+    private static final int LOG_LINES = 5;
+
+    /** A healthy archive stores one file in less time. The server keeps serving during the wait. */
+    private static final Duration ARCHIVER_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final String DUPLICATE_OBJECT = "42710";
+
+    private final EngineSettings settings;
+    private final PostgresBinaries binaries;
+    private final Poller poller;
+    private final DriftLog drift;
+    private final DataDirectory data;
+    private final WalDirectory wal;
+    private final Postmaster postmaster;
+    private final Endpoint address;
+    private final PostgresClient client;
+    private final PostmasterProbe postmasterProbe;
+    private final DeclaredParameters parameters;
+    private final UnusableDataMarker unusableData;
+    private volatile String endKnownForStart = "";
+    private volatile Optional<WrittenSettings> lastWritten = Optional.empty();
+    private volatile Optional<String> slotWalLimit = Optional.empty();
+
+    /** The settings that were last written to disk. */
+    private record WrittenSettings(ManagedSettings settings, boolean clientsBlocked) {}
+
+    /**
+     * Creates the server without starting it.
+     *
+     * @param onExit called on an arbitrary thread when the server exits
+     */
+    public LocalServer(
+            EngineSettings settings, PostgresBinaries binaries, Poller poller, DriftLog drift, Runnable onExit) {
+        this.settings = settings;
+        this.binaries = binaries;
+        this.poller = poller;
+        this.drift = drift;
+        this.data = new DataDirectory(settings.data(), settings.configurationDirectory());
+        this.wal = new WalDirectory(settings.data());
+        this.postmaster = new Postmaster(settings, poller, onExit);
+        this.parameters = new DeclaredParameters(settings);
+        this.address = new Endpoint("127.0.0.1", settings.network().port());
+        this.unusableData = new UnusableDataMarker(settings);
+        // The certificate need not be valid for the loopback address.
+        this.client = new PostgresClient(
+                        address,
+                        settings.credentials().username(),
+                        settings.credentials().password(),
+                        ReplicationTls.DEFAULT)
+                .withConnectionPool();
+        this.postmasterProbe = new PostmasterProbe(address, poller::now);
+    }
+
+    public EngineSettings settings() {
+        return settings;
+    }
+
+    public EngineSettings.Timeouts timeouts() {
+        return settings.timeouts();
+    }
+
+    public Poller poller() {
+        return poller;
+    }
+
+    public DriftLog driftLog() {
+        return drift;
+    }
+
+    public DataDirectory dataDirectory() {
+        return data;
+    }
+
+    public UnusableDataMarker unusableDataMarker() {
+        return unusableData;
+    }
+
+    public WalDirectory walDirectory() {
+        return wal;
+    }
+
+    /** Returns the client for SQL queries. */
+    public PostgresClient sqlClient() {
+        return client;
+    }
+
+    /** Returns a client for another node's server, with the same credentials. */
+    public PostgresClient clientFor(Endpoint address) {
+        return new PostgresClient(
+                address,
+                settings.credentials().username(),
+                settings.credentials().password(),
+                settings.credentials().tls());
+    }
+
+    public boolean isRunning() {
+        return postmaster.isRunning();
+    }
+
+    public boolean isStopping() {
+        return postmaster.isStopping();
+    }
+
+    public boolean isReady() {
+        return postmaster.isReady();
+    }
+
+    /**
+     * Returns whether any server process is running in the data directory, including one that has outlived the
+     * postmaster.
+     */
+    public boolean hasProcesses() {
+        return postmaster.isRunning()
+                || !PostgresProcesses.list(settings.data()).isEmpty();
+    }
+
+    public void start() throws PostgresException, InterruptedException {
+        if (unusableData.isSet()) {
+            throw new PostgresException(
+                    "The data directory is unusable, because a rewind or clone was interrupted. The node must be cloned");
+        }
+        if (data.majorVersion() != binaries.majorVersion()) {
+            throw new PostgresException(
+                    "The data directory is for PostgreSQL " + data.majorVersion() + ", but the binaries are version "
+                            + binaries.majorVersion() + ". Check holdfast.agent.postgres.bin-dir");
+        }
+        try {
+            postmaster.start(binaries);
+            awaitObservation();
+        } catch (PostgresException e) {
+            startWithLastKnownGood(e);
+        }
+        parameters.markKnownGood();
+    }
+
+    /** Retries with the last known good parameters, if the server exited during startup with different ones. */
+    private void startWithLastKnownGood(PostgresException failure) throws PostgresException, InterruptedException {
+        DeclaredParameters.StoredParameters before = parameters.load();
+        if (before.matchesLastKnownGood() || postmaster.isRunning() || lastWritten.isEmpty()) {
+            throw failure;
+        }
+        parameters.revertToLastKnownGood(String.valueOf(failure.getMessage()));
+        configure(
+                lastWritten.get().settings().withParameters(effectiveParameters()),
+                lastWritten.get().clientsBlocked());
+        try {
+            postmaster.start(binaries);
+            awaitObservation();
+        } catch (PostgresException e) {
+            // The parameters were not the cause.
+            parameters.save(before);
+            configure(
+                    lastWritten.get().settings().withParameters(effectiveParameters()),
+                    lastWritten.get().clientsBlocked());
+            failure.addSuppressed(e);
+            throw failure;
+        }
+    }
+
+    public DeclaredParameters parameters() {
+        return parameters;
+    }
+
+    /** Waits for the archiver, and performs a fast shutdown. */
+    public void stop() throws PostgresException, InterruptedException {
+        awaitArchiver();
+        stop(Postmaster.ShutdownMode.FAST);
+    }
+
+    /** Stops the server without waiting for the archiver. */
+    public void stop(Postmaster.ShutdownMode shutdownMode) throws PostgresException, InterruptedException {
+        postmaster.stop(shutdownMode);
+    }
+
+    /** Tells the archiver to start no new file, and waits briefly for it to finish the current one. */
+    public void awaitArchiver() throws PostgresException, InterruptedException {
+        postmaster.pauseArchiver(ARCHIVER_TIMEOUT);
+    }
+
+    /** Tells the archiver to start no new file, so that it is idle when the server is stopped shortly afterward. */
+    void pauseArchiver() throws PostgresException, InterruptedException {
+        postmaster.pauseArchiver(Duration.ZERO);
+    }
+
+    /** Completes a shutdown that a canceled command or an external tool has started. */
+    public void finishStopping() throws PostgresException, InterruptedException {
+        if (postmaster.isStopping()) {
+            postmaster.stop(Postmaster.ShutdownMode.FAST);
+        }
+    }
+
+    public void kill() throws PostgresException, InterruptedException {
+        postmaster.kill();
+    }
+
+    /** Throws if the postmaster does not accept new connections, even if existing sessions work. */
+    void ping(Duration timeout) throws PostgresException {
+        postmasterProbe.ping(timeout);
+    }
+
+    /** Like {@link #ping}, but reuses a recent success. */
+    public void pingCached(Duration timeout) throws PostgresException {
+        postmasterProbe.pingCached(timeout);
+    }
+
+    public ServerObservation observe() throws PostgresException {
+        return observe(timeouts().call());
+    }
+
+    public ServerObservation observe(Duration timeout) throws PostgresException {
+        return withWalEnd(client.observe(timeout));
+    }
+
+    /**
+     * Adds the timeline on which a standby's WAL ends, which the server reports only while it is streaming. Also
+     * remembers until the next restart that the end of WAL is known, because the server shows only intermittently that
+     * it waits for more WAL.
+     */
+    ServerObservation withWalEnd(ServerObservation observed) throws PostgresException {
+        if (!observed.inRecovery() || observed.flushed().isEmpty()) {
+            return observed;
+        }
+        if (observed.endKnown()) {
+            endKnownForStart = observed.startedAt();
+        }
+        Lsn end = observed.flushed().get();
+        long timeline = wal.timelineAt(end, observed.segmentSize()).orElse(observed.timeline());
+        return observed.withWalEnd(timeline, endKnownForStart.equals(observed.startedAt()));
+    }
+
+    /** Writes a non-transactional WAL record, which waits for no standby, and returns its end LSN. */
+    public Lsn writeWalMarker() throws PostgresException {
+        return client.queryValue(timeouts().call(), "SELECT pg_logical_emit_message(false, 'holdfast', '')")
+                .map(Lsn::parse)
+                .orElseThrow(() -> new PostgresException("pg_logical_emit_message returned no LSN"));
+    }
+
+    /** Waits until the server accepts queries. Fails immediately if it exits or is shutting down. */
+    public ServerObservation awaitObservation() throws PostgresException, InterruptedException {
+        List<PostgresException> failures = new ArrayList<>();
+        return poller.find(timeouts().start(), () -> {
+                    if (!postmaster.isRunning()) {
+                        throw new PostgresException("PostgreSQL exited during startup. Last lines of "
+                                + settings.logFile() + ": " + new ServerLog(settings.logFile()).tail(LOG_LINES));
+                    }
+                    if (postmaster.isStopping()) {
+                        throw new PostgresException("PostgreSQL is shutting down");
+                    }
+                    try {
+                        return Optional.of(observe());
+                    } catch (PostgresException e) {
+                        failures.clear(); // Only the last failure is reported.
+                        failures.add(e);
+                        return Optional.empty();
+                    }
+                })
+                .orElseThrow(() -> new PostgresException(
+                        "Timed out waiting for PostgreSQL to accept queries", failures.getLast()));
+    }
+
+    /** Writes the settings. If the server is running, waits until they are in effect for new sessions. */
+    public void apply(ManagedSettings desired, boolean clientsBlocked) throws PostgresException, InterruptedException {
+        if (!postmaster.isRunning()) {
+            configure(desired, clientsBlocked);
+            return;
+        }
+        boolean inEffect;
+        try (Connection connection = client.borrowConnection(timeouts().call())) {
+            Optional<String> before = PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME);
+            configure(desired, clientsBlocked);
+            PostgresClient.queryValue(connection, "SELECT pg_reload_conf()");
+            inEffect = poller.pollUntil(timeouts().call(), () -> isInEffectAfterReload(before, desired, connection));
+        } catch (SQLException e) {
+            throw new PostgresException("Cannot reload the PostgreSQL configuration: " + e.getMessage(), e);
+        }
+        // The postmaster has loaded the settings before it signals a session, and loads pg_hba.conf before it accepts
+        // the next connection.
+        ping(timeouts().call());
+        if (!inEffect) {
+            throw new PostgresException("primary_conninfo or synchronous_standby_names is overridden after "
+                    + ManagedSettings.FILE + " is included, or the configuration has an error; see pg_file_settings");
+        }
+    }
+
+    private static boolean isInEffectAfterReload(
+            Optional<String> before, ManagedSettings desired, Connection connection) throws PostgresException {
+        try {
+            return hasReloadedSince(before, connection) && isInEffect(desired, PostgresClient.observe(connection));
+        } catch (SQLException e) {
+            throw new PostgresException("Cannot query PostgreSQL after the reload: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns whether the server has reloaded its configuration since {@link PostgresClient#CONF_LOAD_TIME} returned {@code before}.
+     */
+    public static boolean hasReloadedSince(Optional<String> before, Connection connection) throws PostgresException {
+        try {
+            return !PostgresClient.queryValue(connection, PostgresClient.CONF_LOAD_TIME)
+                    .equals(before);
+        } catch (SQLException e) {
+            throw new PostgresException("Cannot query PostgreSQL after the reload: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns whether the settings are both on disk and in effect. */
+    public boolean isApplied(ManagedSettings desired, ServerObservation observed) throws PostgresException {
+        return isInEffect(desired, observed) && data.hasSettings(desired);
+    }
+
+    private static boolean isInEffect(ManagedSettings desired, ServerObservation observed) {
+        return observed.primaryConninfo().equals(desired.primaryConninfo())
+                && desired.standbyNames()
+                        .filter(names -> !names.equals(observed.synchronousStandbyNames()))
+                        .isEmpty();
+    }
+
+    public void configure(ManagedSettings desired, boolean clientsBlocked) throws PostgresException {
+        configure(data, desired, clientsBlocked);
+    }
+
+    public void configure(DataDirectory directory, ManagedSettings desired, boolean clientsBlocked)
+            throws PostgresException {
+        lastWritten = Optional.of(new WrittenSettings(desired, clientsBlocked));
+        directory.configure(desired, settings.credentials(), settings.network(), clientsBlocked);
+        removeOverrides(directory);
+    }
+
+    /** Removes what overrides the agent's settings on disk, and records it as drift. Does not reload the server. */
+    public void removeOverrides(DataDirectory directory) throws PostgresException {
+        SettingOverrides overrides = new SettingOverrides(directory);
+        List<String> names = overrides.find();
+        if (!names.isEmpty()) {
+            drift.record(
+                    SettingOverrides.FILE + " overrode " + String.join(", ", names)
+                            + ", which Holdfast manages. The agent removes such entries",
+                    names.contains(SettingOverrides.SYNCHRONOUS_STANDBY_NAMES) && !directory.hasStandbySignal());
+            overrides.remove(names);
+        }
+    }
+
+    /**
+     * Returns the managed settings of a primary.
+     *
+     * @param synchronous the value of {@code synchronous_standby_names}; empty keeps the user's value
+     */
+    public ManagedSettings primarySettings(Optional<String> synchronous) throws PostgresException {
+        return new ManagedSettings(
+                settings.network().listenAddresses(), effectiveParameters(), Optional.empty(), synchronous);
+    }
+
+    private Map<String, String> effectiveParameters() throws PostgresException {
+        if (slotWalLimit.isEmpty()) {
+            slotWalLimit = Optional.of(SlotWalLimit.computeLimit(settings.data()));
+        }
+        Map<String, String> effective = new HashMap<>(parameters.effectiveParameters());
+        effective.putIfAbsent(SlotWalLimit.SETTING, slotWalLimit.get());
+        return effective;
+    }
+
+    public ManagedSettings standbySettings(Optional<Endpoint> upstream) throws PostgresException {
+        return new ManagedSettings(
+                settings.network().listenAddresses(),
+                effectiveParameters(),
+                upstream.map(from -> new ManagedSettings.UpstreamConnection(
+                        from,
+                        settings.node(),
+                        settings.credentials().username(),
+                        settings.credentials().password(),
+                        settings.credentials().tls())),
+                Optional.of(ManagedSettings.UNSATISFIABLE_QUORUM));
+    }
+
+    /**
+     * Creates a standby's replication slot unless it exists. A slot whose WAL is lost is recreated. Tolerates
+     * concurrent creation.
+     */
+    public void createSlot(PostgresClient target, String slot) throws PostgresException {
+        target.withConnection(timeouts().call(), connection -> {
+            PostgresClient.queryValue(
+                    connection,
+                    "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
+                            + " WHERE slot_name = ? AND NOT active AND wal_status = 'lost'",
+                    slot);
+            try {
+                return PostgresClient.queryValue(
+                        connection,
+                        "SELECT pg_create_physical_replication_slot(?::name, true)"
+                                + " WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ?)",
+                        slot,
+                        slot);
+            } catch (SQLException e) {
+                if (DUPLICATE_OBJECT.equals(e.getSQLState())) {
+                    return Optional.empty(); // The standby created it first.
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** Ensures that the server starts as a standby, regardless of who starts it. */
+    public void markAsStandby() throws PostgresException {
+        if (data.exists()) {
+            data.createStandbySignal();
+        }
+    }
+
+    /** Rejects the data of a primary, which must not be started as a standby because it may have diverged. */
+    public void requireStandby() throws PostgresException {
+        if (!data.exists()) {
+            throw new PostgresException("The data directory does not exist yet");
+        }
+        if (hasPrimaryData()) {
+            throw new PostgresException("The server is not a standby");
+        }
+    }
+
+    public boolean hasPrimaryData() throws PostgresException {
+        boolean canQuery = postmaster.isRunning() && !postmaster.isStopping();
+        return canQuery
+                ? !observe().inRecovery()
+                : !data.hasStandbySignal() || !data.readControlFile().state().wasStandby();
+    }
+
+    public void requireNoData() throws PostgresException {
+        try {
+            if (!FileTree.isAbsentOrEmpty(settings.data())) {
+                throw new PostgresException(settings.data() + " is not empty and is not a PostgreSQL data directory");
+            }
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + settings.data() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the fencing token of the command that cloned the current data, or empty for original data. */
+    public Optional<FencingToken> clonedBy() throws PostgresException {
+        return data.exists() ? data.clonedBy(settings.node()) : Optional.empty();
+    }
+}

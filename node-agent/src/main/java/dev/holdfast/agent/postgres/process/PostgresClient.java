@@ -1,0 +1,339 @@
+package dev.holdfast.agent.postgres.process;
+
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.ReplicationTls;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.ServerParameters;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import org.apache.commons.dbcp2.BasicDataSource;
+import org.jspecify.annotations.Nullable;
+
+/** An SQL client for the node's own server or its upstream. Every call has a timeout. */
+public final class PostgresClient implements AutoCloseable {
+
+    /** Distinguishes the agent's sessions from those of users. */
+    public static final String APPLICATION_NAME = "holdfast-agent";
+
+    private static final String DATABASE = "postgres";
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final String MIN_SERVER_VERSION = "14";
+
+    /** Startup options take precedence over the user's settings for the server, the database and the role. */
+    private static final String SESSION_OPTIONS = "-c default_transaction_read_only=off"
+            + " -c default_transaction_isolation=read\\ committed -c statement_timeout=0 -c lock_timeout=0"
+            + " -c idle_session_timeout=0 -c idle_in_transaction_session_timeout=0";
+
+    /** The setting exists since PostgreSQL 17, and older servers would reject it as a startup option. */
+    private static final String DISABLE_TRANSACTION_TIMEOUT = """
+            SELECT set_config('transaction_timeout', '0', false)
+            WHERE current_setting('transaction_timeout', true) IS NOT NULL""";
+
+    private static final int MAX_IDLE_CONNECTIONS = 2;
+
+    /** The timeout for validating a pooled connection. */
+    private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Selects the time at which the session last loaded the configuration. */
+    public static final String CONF_LOAD_TIME = "SELECT pg_conf_load_time()::text";
+
+    private static final String OBSERVE = """
+            SELECT pg_is_in_recovery() AS in_recovery,
+                CASE WHEN pg_is_in_recovery()
+                    THEN greatest((pg_control_checkpoint()).timeline_id,
+                        (pg_control_recovery()).min_recovery_end_timeline, r.received_tli)
+                    ELSE ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int END AS timeline,
+                CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn() END AS written,
+                CASE WHEN pg_is_in_recovery()
+                    THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
+                    ELSE pg_current_wal_flush_lsn() END AS flushed,
+                CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() END AS replayed,
+                r.pid IS NOT NULL AS has_receiver, r.status, r.sender_host, r.sender_port, r.latest_end_lsn,
+                current_setting('primary_conninfo') AS primary_conninfo,
+                current_setting('synchronous_standby_names') AS synchronous_standby_names,
+                current_setting('server_version_num')::int AS server_version,
+                pg_postmaster_start_time()::text AS started_at,
+                pg_size_bytes(current_setting('wal_segment_size')) AS segment_size,
+                (pg_control_system()).system_identifier::text AS system_identifier,
+                (SELECT string_agg(slot_name, ' ' ORDER BY slot_name) FROM pg_replication_slots
+                    WHERE slot_type = 'physical' AND starts_with(slot_name, 'holdfast_')) AS slots,
+                NOT pg_is_in_recovery() OR pg_last_wal_receive_lsn() IS NOT NULL
+                    OR EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
+                        AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')) AS end_known,
+                   (extract(epoch FROM current_setting('recovery_min_apply_delay')::interval) * 1000)::bigint AS apply_delay,
+                   (%s) AS logical_slots
+            FROM (SELECT 1) AS one LEFT JOIN pg_stat_wal_receiver AS r ON true""".formatted(LogicalSlots.USABLE);
+
+    private static final String STANDBYS = """
+            SELECT application_name, state, sync_state, sent_lsn, write_lsn, flush_lsn, replay_lsn, reply_time
+            FROM pg_stat_replication""";
+
+    private final Endpoint address;
+    private final String username;
+    private final String password;
+    private final ReplicationTls tls;
+    private final Optional<BasicDataSource> pool;
+
+    /** Creates a client that opens a new connection for each query. */
+    PostgresClient(Endpoint address, String username, String password, ReplicationTls tls) {
+        this.address = address;
+        this.username = username;
+        this.password = password;
+        this.tls = tls;
+        this.pool = Optional.empty();
+    }
+
+    private PostgresClient(PostgresClient unpooled, BasicDataSource pool) {
+        this.address = unpooled.address;
+        this.username = unpooled.username;
+        this.password = unpooled.password;
+        this.tls = unpooled.tls;
+        this.pool = Optional.of(pool);
+    }
+
+    /** Returns a client that pools a few connections, because each new one costs a process and a handshake. */
+    public PostgresClient withConnectionPool() {
+        BasicDataSource dataSource = new BasicDataSource();
+        dataSource.setUrl(jdbcUrl());
+        // Without these, DBCP prints two lines to standard output for each failed connection attempt.
+        dataSource.setUsername(username);
+        dataSource.setPassword(password);
+        connectionProperties(CONNECT_TIMEOUT)
+                .forEach((name, value) -> dataSource.addConnectionProperty("" + name, "" + value));
+        dataSource.setConnectionInitSqls(List.of(DISABLE_TRANSACTION_TIMEOUT));
+        dataSource.setMaxTotal(-1);
+        dataSource.setMaxIdle(MAX_IDLE_CONNECTIONS);
+        dataSource.setTestOnBorrow(true);
+        dataSource.setValidationQueryTimeout(VALIDATION_TIMEOUT);
+        return new PostgresClient(this, dataSource);
+    }
+
+    /** Closes the pooled connections, if any. */
+    @Override
+    public void close() throws PostgresException {
+        if (pool.isPresent()) {
+            try {
+                pool.get().close();
+            } catch (SQLException e) {
+                throw new PostgresException("Cannot close the connections to " + address + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** An operation on a connection. */
+    @FunctionalInterface
+    interface ConnectionCallback<T> {
+        T apply(Connection connection) throws SQLException;
+    }
+
+    /** Runs the callback with exclusive use of a connection. */
+    public <T> T withConnection(Duration timeout, ConnectionCallback<T> callback) throws PostgresException {
+        try (Connection connection = borrowConnection(timeout)) {
+            return callback.apply(connection);
+        } catch (SQLException e) {
+            throw new PostgresException("PostgreSQL at " + address + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns a connection for exclusive use until it is closed. */
+    public Connection borrowConnection(Duration timeout) throws SQLException {
+        Connection connection = pool.isPresent() ? pool.get().getConnection() : connect(timeout);
+        connection.setNetworkTimeout(Runnable::run, Math.max(1, Math.toIntExact(timeout.toMillis()))); // 0 disables it.
+        return connection;
+    }
+
+    public void execute(Duration timeout, String sql) throws PostgresException {
+        withConnection(timeout, connection -> {
+            try (Statement statement = connection.createStatement()) {
+                return statement.execute(sql);
+            }
+        });
+    }
+
+    /** Returns the first column of the first row as text, or empty if there is no row or the value is null. */
+    public Optional<String> queryValue(Duration timeout, String sql, Object... parameters) throws PostgresException {
+        return withConnection(timeout, connection -> queryValue(connection, sql, parameters));
+    }
+
+    public static Optional<String> queryValue(Connection connection, String sql, Object... parameters)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            try (ResultSet result = statement.executeQuery()) {
+                return result.next() ? Optional.ofNullable(result.getString(1)) : Optional.empty();
+            }
+        }
+    }
+
+    public ServerObservation observe(Duration timeout) throws PostgresException {
+        return withConnection(timeout, PostgresClient::observe);
+    }
+
+    static ServerObservation observe(Connection connection) throws SQLException {
+        List<ServerObservation.Standby> standbys = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            try (ResultSet row = statement.executeQuery(STANDBYS)) {
+                while (row.next()) {
+                    standbys.add(readStandby(row));
+                }
+            }
+            try (ResultSet row = statement.executeQuery(OBSERVE)) {
+                row.next();
+                return readObservation(row, standbys);
+            }
+        }
+    }
+
+    /** Returns the effective values of {@link ServerParameters#HOT_STANDBY_LIMITS}, by name. */
+    public Map<String, String> hotStandbyLimits(Duration timeout) throws PostgresException {
+        return withConnection(timeout, connection -> {
+            Map<String, String> found = new HashMap<>();
+            try (PreparedStatement statement =
+                    connection.prepareStatement("SELECT name, setting FROM pg_settings WHERE name = ANY (?)")) {
+                statement.setArray(1, connection.createArrayOf("text", ServerParameters.HOT_STANDBY_LIMITS.toArray()));
+                try (ResultSet row = statement.executeQuery()) {
+                    while (row.next()) {
+                        found.put(readText(row, "name"), readText(row, "setting"));
+                    }
+                }
+            }
+            return found;
+        });
+    }
+
+    /** Returns the history of a timeline that the server knows. */
+    public TimelineHistory queryTimelineHistory(Duration timeout, long timeline) throws PostgresException {
+        if (timeline == TimelineHistory.FIRST) {
+            return new TimelineHistory(timeline, List.of());
+        }
+        String file = "pg_wal/" + TimelineHistory.fileName(timeline);
+        return TimelineHistory.parse(
+                timeline, queryValue(timeout, "SELECT pg_read_file(?)", file).orElse(""));
+    }
+
+    /** Opens a new connection. */
+    public Connection connect(Duration readTimeout) throws SQLException {
+        return open(jdbcUrl(), connectionProperties(readTimeout));
+    }
+
+    /** Opens a new connection to the database, which receives all values in the server's text format. */
+    public Connection connect(String database, Duration readTimeout) throws SQLException {
+        Properties properties = connectionProperties(readTimeout);
+        properties.setProperty("prepareThreshold", "0");
+        properties.setProperty("binaryTransfer", "false");
+        return open(jdbcUrl(database), properties);
+    }
+
+    private static Connection open(String url, Properties properties) throws SQLException {
+        Connection connection = DriverManager.getConnection(url, properties);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(DISABLE_TRANSACTION_TIMEOUT);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private String jdbcUrl() {
+        return jdbcUrl(DATABASE);
+    }
+
+    private String jdbcUrl(String database) {
+        return "jdbc:postgresql://" + address + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
+    }
+
+    private Properties connectionProperties(Duration readTimeout) {
+        Properties properties = new Properties();
+        properties.setProperty("user", username);
+        properties.setProperty("password", password);
+        properties.setProperty("sslmode", tls.mode());
+        tls.rootCertificate().ifPresent(path -> properties.setProperty("sslrootcert", path));
+        properties.setProperty("ApplicationName", APPLICATION_NAME);
+        properties.setProperty("options", SESSION_OPTIONS);
+        long seconds = Math.max(1, readTimeout.toSeconds());
+        properties.setProperty("connectTimeout", Long.toString(Math.min(seconds, CONNECT_TIMEOUT.toSeconds())));
+        properties.setProperty("loginTimeout", Long.toString(Math.min(seconds, CONNECT_TIMEOUT.toSeconds())));
+        properties.setProperty("socketTimeout", Long.toString(seconds));
+        properties.setProperty("tcpKeepAlive", "true");
+        // Transfers file contents in binary instead of hexadecimal, starting with the first query.
+        properties.setProperty("prepareThreshold", "-1");
+        // Saves the round trips that the driver needs to adapt to older servers.
+        properties.setProperty("assumeMinServerVersion", MIN_SERVER_VERSION);
+        return properties;
+    }
+
+    private static ServerObservation readObservation(ResultSet row, List<ServerObservation.Standby> standbys)
+            throws SQLException {
+        Optional<ServerObservation.Receiver> receiver = row.getBoolean("has_receiver")
+                ? Optional.of(new ServerObservation.Receiver(
+                        readText(row, "status"),
+                        readText(row, "sender_host"),
+                        row.getInt("sender_port"),
+                        readLsn(row, "latest_end_lsn")))
+                : Optional.empty();
+        return new ServerObservation(
+                row.getBoolean("in_recovery"),
+                row.getLong("timeline"),
+                readLsn(row, "written"),
+                readLsn(row, "flushed"),
+                readLsn(row, "replayed"),
+                receiver,
+                readText(row, "primary_conninfo"),
+                readText(row, "synchronous_standby_names"),
+                readText(row, "system_identifier"),
+                row.getInt("server_version"),
+                readText(row, "started_at"),
+                row.getLong("segment_size"),
+                row.getBoolean("end_known"),
+                standbys,
+                splitColumn(row, "slots"),
+                splitColumn(row, "logical_slots"),
+                Duration.ofMillis(row.getLong("apply_delay")));
+    }
+
+    private static List<String> splitColumn(ResultSet row, String column) throws SQLException {
+        String text = readText(row, column);
+        return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
+    }
+
+    private static ServerObservation.Standby readStandby(ResultSet row) throws SQLException {
+        return new ServerObservation.Standby(
+                readText(row, "application_name"),
+                readText(row, "state"),
+                readText(row, "sync_state"),
+                readLsn(row, "sent_lsn"),
+                readLsn(row, "write_lsn"),
+                readLsn(row, "flush_lsn"),
+                readLsn(row, "replay_lsn"),
+                readText(row, "reply_time"));
+    }
+
+    private static Optional<Lsn> readLsn(ResultSet row, String column) throws SQLException {
+        return Optional.ofNullable(row.getString(column)).map(Lsn::parse);
+    }
+
+    private static String readText(ResultSet row, String column) throws SQLException {
+        @Nullable String value = row.getString(column);
+        return value == null ? "" : value;
+    }
+}

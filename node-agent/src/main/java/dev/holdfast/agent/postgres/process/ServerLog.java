@@ -1,0 +1,36 @@
+package dev.holdfast.agent.postgres.process;
+
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.process.OutputFile;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The file that receives PostgreSQL's output. */
+public final class ServerLog {
+
+    private final Path file;
+    private final OutputFile output;
+
+    public ServerLog(Path file) {
+        this.file = file;
+        this.output = new OutputFile(file);
+    }
+
+    /** Truncates the file if it is too large, and saves its end in a second file. */
+    public void rotate() throws PostgresException {
+        try {
+            output.rotate();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot rotate " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the last lines, joined into one. */
+    String tail(int lines) {
+        try {
+            return String.join(" / ", output.lastLines(lines));
+        } catch (IOException e) {
+            return "(cannot read the log)";
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.holdfast.agent.postgres.process;
+
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.replication.SyncQuorum;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The replication state that a server reports.
+ *
+ * @param timeline on which its WAL ends
+ * @param flushed the end of the WAL on disk: written by a primary, or received or replayed by a standby
+ * @param replayed empty for a primary
+ * @param receiver empty if there is no WAL receiver
+ * @param primaryConninfo the effective {@code primary_conninfo}; may contain a password if it was set externally
+ * @param startedAt the postmaster's start time, which identifies one run of the server
+ * @param segmentSize of WAL segments, in bytes
+ * @param slots the names of the slots that agents have created
+ * @param logicalSlots that it has as a primary, or would keep if it were promoted
+ * @param applyDelay {@code recovery_min_apply_delay}
+ * @param endKnown whether {@code flushed} is the end of its WAL; a restarted standby must first replay what it had
+ *     received
+ */
+@RecordBuilder
+public record ServerObservation(
+        boolean inRecovery,
+        long timeline,
+        Optional<Lsn> written,
+        Optional<Lsn> flushed,
+        Optional<Lsn> replayed,
+        Optional<Receiver> receiver,
+        String primaryConninfo,
+        String synchronousStandbyNames,
+        String systemIdentifier,
+        int serverVersion,
+        String startedAt,
+        long segmentSize,
+        boolean endKnown,
+        List<Standby> standbys,
+        List<String> slots,
+        List<String> logicalSlots,
+        Duration applyDelay)
+        implements ServerObservationBuilder.With {
+
+    public ServerObservation {
+        standbys = List.copyOf(standbys);
+        slots = List.copyOf(slots);
+        logicalSlots = List.copyOf(logicalSlots);
+    }
+
+    /**
+     * A standby's WAL receiver.
+     *
+     * @param upstreamEnd the end of WAL that the upstream last reported
+     */
+    public record Receiver(String status, String host, int port, Optional<Lsn> upstreamEnd) {}
+
+    /**
+     * A standby that is connected to the server.
+     *
+     * @param lastReply by the standby's clock; a change shows that the standby is alive
+     */
+    public record Standby(
+            String name,
+            String state,
+            String syncState,
+            Optional<Lsn> sent,
+            Optional<Lsn> written,
+            Optional<Lsn> flushed,
+            Optional<Lsn> replayed,
+            String lastReply) {}
+
+    ServerObservation withWalEnd(long newTimeline, boolean newEndKnown) {
+        return with().timeline(newTimeline).endKnown(newEndKnown).build();
+    }
+
+    /** Returns whether the required number of the quorum's standbys have flushed WAL up to the position. */
+    public boolean isFlushedByQuorum(SyncQuorum quorum, Lsn position) {
+        List<String> names = quorum.standbys().stream().map(NodeId::value).toList();
+        return standbys.stream()
+                        .filter(standby -> names.contains(standby.name()))
+                        .filter(standby -> standby.state().equals("streaming"))
+                        .filter(standby -> standby.flushed()
+                                .filter(flushed -> flushed.compareTo(position) >= 0)
+                                .isPresent())
+                        .map(Standby::name)
+                        .distinct()
+                        .count()
+                >= quorum.required();
+    }
+
+    boolean isFlushedBySomeStandby(Lsn position) {
+        return standbys.stream()
+                .flatMap(standby -> standby.flushed().stream())
+                .anyMatch(flushed -> flushed.compareTo(position) >= 0);
+    }
+
+    /**
+     * Returns how far a standby's replay lags behind the upstream's reported end of WAL, or empty if that is unknown.
+     */
+    public Optional<Long> lagBytes() {
+        return receiver.flatMap(Receiver::upstreamEnd).flatMap(end -> replayed.map(end::bytesAheadOf));
+    }
+
+    /**
+     * Returns the cluster's end of WAL: a primary's flush LSN, or the position that a standby's upstream reported, if
+     * any.
+     */
+    public Optional<Lsn> lastKnownLsn() {
+        return inRecovery ? receiver.flatMap(Receiver::upstreamEnd) : flushed;
+    }
+
+    /** Returns whether this is a streaming standby. */
+    public boolean isStreaming() {
+        return inRecovery
+                && receiver.filter(from -> from.status().equals("streaming")).isPresent();
+    }
+
+    /** Returns whether this is a standby that streams from the upstream. */
+    public boolean isStreamingFrom(Endpoint upstream) {
+        return isStreaming()
+                && receiver.filter(from -> from.host().equals(upstream.host()) && from.port() == upstream.port())
+                        .isPresent();
+    }
+
+    /** Omits the password. */
+    @Override
+    public String toString() {
+        return "ServerObservation[inRecovery=" + inRecovery + ", timeline=" + timeline + ", flushed=" + flushed
+                + ", replayed=" + replayed + ", receiver=" + receiver + ", standbys=" + standbys + "]";
+    }
+}

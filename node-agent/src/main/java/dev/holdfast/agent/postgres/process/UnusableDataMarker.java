@@ -1,0 +1,85 @@
+package dev.holdfast.agent.postgres.process;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.PostgresException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Marks the data directory as unusable while it is changed in place. If the agent dies meanwhile, the server is not started,
+ * and the node is cloned. The marker is kept outside the data directory, because {@code pg_rewind} deletes unknown files.
+ */
+public final class UnusableDataMarker {
+
+    private final Path file;
+
+    private final Path data;
+
+    UnusableDataMarker(EngineSettings settings) {
+        this.file = settings.logFile().resolveSibling("data-unusable");
+        this.data = settings.data();
+    }
+
+    public boolean isSet() {
+        return Files.exists(file);
+    }
+
+    /**
+     * Sets the marker durably, and records the target of a {@code pg_wal} link in it.
+     *
+     * @param saved the directory with the node's diverged WAL and configuration files; empty if they are still in place
+     */
+    public void set(Optional<Path> saved) throws PostgresException {
+        try {
+            DurableFile.write(
+                    file,
+                    walLinkTarget().map(Path::toString).orElse("") + "\n"
+                            + saved.map(Path::toString).orElse(""));
+        } catch (IOException e) {
+            throw new PostgresException("Cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    public void clear() throws PostgresException {
+        try {
+            DurableFile.delete(file);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot delete " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the directory that {@code pg_wal} links to, or linked to when the marker was set; empty if it does not exist. */
+    public Optional<Path> walLinkTarget() throws PostgresException {
+        Path link = data.resolve("pg_wal");
+        try {
+            return isSet()
+                    ? readRecordedPath(0)
+                    : Files.isSymbolicLink(link) && Files.isDirectory(link)
+                            ? Optional.of(link.toRealPath())
+                            : Optional.empty();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot resolve " + link + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the directory given to {@link #set}; empty if the marker is not set. */
+    public Optional<Path> savedDirectory() throws PostgresException {
+        return isSet() ? readRecordedPath(1) : Optional.empty();
+    }
+
+    private Optional<Path> readRecordedPath(int line) throws PostgresException {
+        try {
+            return Files.readAllLines(file).stream()
+                    .skip(line)
+                    .findFirst()
+                    .filter(path -> !path.isEmpty())
+                    .map(Path::of)
+                    .filter(Files::isDirectory);
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package dev.holdfast.agent.postgres.replication;
+
+import dev.holdfast.agent.disk.DurableFile;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
+import dev.holdfast.api.json.HoldfastJson;
+import dev.holdfast.model.postgres.DivergedWal;
+import dev.holdfast.model.postgres.DivergedWal.Extent;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.replication.FencingToken;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Measures and records the WAL that a server has beyond the timeline history that replaces its own. */
+public final class DivergedWalTracker {
+
+    private static final Logger log = LoggerFactory.getLogger(DivergedWalTracker.class);
+
+    private static final JsonMapper JSON = HoldfastJson.jsonMapper();
+
+    /**
+     * After an outage, the controller looks for the entry of its epoch. More replacements than this are unlikely before
+     * it returns.
+     */
+    private static final int MAX_ENTRIES = 8;
+
+    /**
+     * In characters. Every report includes all entries, and a failed tool can print a lot. The agent's log has the full
+     * text.
+     */
+    private static final int MAX_METHOD_LENGTH = 500;
+
+    private final Path file;
+    private final LocalServer local;
+
+    /**
+     * Creates the tracker.
+     *
+     * @param file stores the most recent entries, outside the data directory
+     */
+    public DivergedWalTracker(Path file, LocalServer local) {
+        this.file = file;
+        this.local = local;
+    }
+
+    /**
+     * Measures the diverged WAL before a stopped server's data is replaced. A failure is only logged, and the data is
+     * still replaced, because the cluster needs its standby and the old data is retained.
+     */
+    Optional<Extent> measure(PostgresClient source, ServerObservation primary, FencingToken token)
+            throws PostgresException {
+        if (!local.dataDirectory().exists()
+                || local.isRunning()
+                || local.unusableDataMarker().isSet()) {
+            return Optional.empty();
+        }
+        // Discard earlier measurements of data that has not been replaced since.
+        List<DivergedWal> wals = new ArrayList<>(recentDivergences());
+        wals.removeIf(wal -> wal.retainedDirectory().isEmpty());
+        Optional<Extent> extent = measureExtent(source, primary);
+        wals.add(new DivergedWal(token.epoch(), extent, Optional.empty()));
+        save(wals.subList(Math.max(0, wals.size() - MAX_ENTRIES), wals.size()));
+        return extent;
+    }
+
+    /** Returns whether the server, which was not shut down cleanly, may have WAL that the upstream lacks. */
+    boolean mayHaveDiverged(PostgresClient source, ServerObservation primary) {
+        try {
+            Optional<Lsn> from = findFork(source, primary);
+            return from.isEmpty() || local.walDirectory().hasRecordAt(from.get());
+        } catch (PostgresException e) {
+            log.warn("Cannot determine whether this server's WAL has diverged from the upstream: {}", e.getMessage());
+            return true;
+        }
+    }
+
+    private Optional<Extent> measureExtent(PostgresClient source, ServerObservation primary) {
+        try {
+            Optional<Lsn> from = findFork(source, primary);
+            if (from.isEmpty()) {
+                log.warn("Cannot determine where the upstream's timeline forked from this server's");
+                return Optional.empty();
+            }
+            Extent found = local.walDirectory().scanFrom(from.get());
+            log.info(
+                    "Found {} bytes of diverged WAL from LSN {}, with {} committed transactions",
+                    found.bytes(),
+                    found.from(),
+                    found.transactions());
+            return Optional.of(found);
+        } catch (PostgresException e) {
+            log.warn("Cannot measure the diverged WAL: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns where the upstream's history forked from this server's. Later WAL exists only in the data that is about
+     * to be replaced.
+     */
+    private Optional<Lsn> findFork(PostgresClient source, ServerObservation primary) throws PostgresException {
+        Optional<Long> localTimeline = local.walDirectory().newestTimeline();
+        if (localTimeline.isEmpty()) {
+            return Optional.empty();
+        }
+        TimelineHistory upstreamHistory =
+                source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
+        return local.walDirectory()
+                .readHistory(localTimeline.get())
+                .flatMap(localHistory -> localHistory.commonEnd(upstreamHistory));
+    }
+
+    /** Adds the location of the retained data and the rejoin method to the last measurement. */
+    void recordRetained(Optional<Path> directory, String rejoinMethod) throws PostgresException {
+        List<DivergedWal> wals = new ArrayList<>(recentDivergences());
+        if (directory.isPresent()
+                && !wals.isEmpty()
+                && wals.getLast().retainedDirectory().isEmpty()) {
+            wals.set(
+                    wals.size() - 1,
+                    wals.getLast().withRetainedDirectory(directory.get().toString(), truncate(rejoinMethod)));
+            save(wals);
+        }
+    }
+
+    private static String truncate(String rejoinMethod) {
+        return rejoinMethod.length() <= MAX_METHOD_LENGTH
+                ? rejoinMethod
+                : rejoinMethod.substring(0, MAX_METHOD_LENGTH) + "…";
+    }
+
+    /** Returns the stored entries, oldest first. */
+    public List<DivergedWal> recentDivergences() throws PostgresException {
+        try {
+            return Files.exists(file)
+                    ? List.of(JSON.readValue(Files.readString(file), DivergedWal[].class))
+                    : List.of();
+        } catch (IOException | JacksonException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void save(List<DivergedWal> wals) throws PostgresException {
+        try {
+            DurableFile.write(file, JSON.writeValueAsString(wals));
+        } catch (IOException e) {
+            throw new PostgresException("Cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+}

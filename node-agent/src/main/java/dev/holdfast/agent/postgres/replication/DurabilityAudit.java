@@ -1,0 +1,106 @@
+package dev.holdfast.agent.postgres.replication;
+
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.model.id.DnsLabel;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.postgres.SlotName;
+import dev.holdfast.model.replication.SyncQuorum;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks that a commit is acknowledged only after the synchronous quorum has flushed it. Not thread-safe.
+ */
+public final class DurabilityAudit {
+
+    private static final String SENDERS = """
+            SELECT r.pid, r.application_name, coalesce(s.slot_name::text, '') AS slot_name,
+                coalesce(host(r.client_addr), 'a Unix-domain socket') AS client
+            FROM pg_stat_replication AS r LEFT JOIN pg_replication_slots AS s ON s.active_pid = r.pid
+            WHERE r.state IN ('catchup', 'streaming')""";
+
+    private final LocalServer local;
+    private final CommitSettingAudit commitSetting;
+    private List<Sender> suspects = List.of();
+
+    public DurabilityAudit(LocalServer local) {
+        this.local = local;
+        this.commitSetting = new CommitSettingAudit(local);
+    }
+
+    /** A WAL sender; {@code slot} is empty if it uses none. */
+    private record Sender(int pid, String name, String slot, String client) {
+
+        /** PostgreSQL counts every connection with a listed name, in any letter case. */
+        boolean countsToward(SyncQuorum quorum) {
+            return quorum.standbys().stream().map(NodeId::value).anyMatch(name::equalsIgnoreCase);
+        }
+
+        /** A slot has at most one sender, so each name that uses its own slot belongs to one server. */
+        boolean isForeign(SyncQuorum quorum) {
+            boolean usesOwnSlot = name.matches(DnsLabel.PATTERN) && slot.equals(SlotName.of(new NodeId(name)));
+            boolean isClone = name.equals(PostgresClient.APPLICATION_NAME);
+            return !usesOwnSlot && (countsToward(quorum) || (slot.startsWith(SlotName.PREFIX) && !isClone));
+        }
+    }
+
+    /** Records that the server, in either role, reports WAL as flushed that a power failure would lose. */
+    public void checkFsync() throws PostgresException {
+        if (local.sqlClient().queryValue(local.timeouts().call(), "SHOW fsync").equals(Optional.of("off"))) {
+            local.driftLog().record("fsync is off, so a power failure can lose flushed WAL. Set it to on", true);
+        }
+    }
+
+    /** On a primary, records weakened settings, and terminates WAL senders that use the name or the slot of a standby. */
+    public void run(SyncQuorum quorum) throws PostgresException {
+        if (!quorum.guaranteesNothing()) {
+            commitSetting.run();
+        }
+        List<Sender> previous = suspects;
+        suspects = local.sqlClient().withConnection(local.timeouts().call(), DurabilityAudit::querySenders).stream()
+                .filter(sender -> sender.isForeign(quorum))
+                .toList();
+        for (Sender sender : suspects) {
+            // The two views are not read atomically, so a sender that is just exiting can appear to have no slot.
+            if (previous.contains(sender)) {
+                terminateSender(sender, quorum);
+            }
+        }
+    }
+
+    private void terminateSender(Sender sender, SyncQuorum quorum) throws PostgresException {
+        local.driftLog()
+                .record(
+                        "Terminated a replication connection from " + sender.client()
+                                + " that used the name or slot of a standby (application_name \"" + sender.name()
+                                + "\", slot \"" + sender.slot() + "\"). Give that client its own name and slot",
+                        sender.countsToward(quorum));
+        local.sqlClient()
+                .queryValue(
+                        local.timeouts().call(),
+                        "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE pid = ?",
+                        sender.pid());
+    }
+
+    private static List<Sender> querySenders(Connection connection) throws SQLException {
+        List<Sender> senders = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(SENDERS)) {
+            while (row.next()) {
+                senders.add(new Sender(
+                        row.getInt("pid"),
+                        row.getString("application_name"),
+                        row.getString("slot_name"),
+                        row.getString("client")));
+            }
+        }
+        return senders;
+    }
+}

@@ -1,0 +1,233 @@
+package dev.holdfast.agent.postgres.replication;
+
+import dev.holdfast.agent.postgres.ActionResult;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.WalPosition;
+import dev.holdfast.model.replication.SyncQuorum;
+import java.util.Optional;
+import java.util.Set;
+
+/** Promotes the server, runs it as a primary, and blocks or unblocks its clients. */
+public final class Promoter {
+
+    private final LocalServer local;
+    private final SyncQuorumApplier quorumApplier;
+    private final Runnable onPromotion;
+
+    /**
+     * Creates the promoter.
+     *
+     * @param onPromotion called as soon as the server has become a primary
+     */
+    public Promoter(LocalServer local, SyncQuorumApplier quorumApplier, Runnable onPromotion) {
+        this.local = local;
+        this.quorumApplier = quorumApplier;
+        this.onPromotion = onPromotion;
+    }
+
+    /** Starts a newly initialized server without synchronous standbys. */
+    public void startNewPrimary() throws PostgresException, InterruptedException {
+        local.dataDirectory().removeStandbySignal();
+        local.configure(local.primarySettings(Optional.of(ManagedSettings.formatAny(SyncQuorum.NONE))), false);
+        local.start();
+        quorumApplier.recordInitialQuorum(SyncQuorum.NONE, local.observe());
+    }
+
+    /**
+     * Prepares a standby for promotion with this quorum. It keeps streaming, so the slow steps happen before writes are
+     * interrupted.
+     */
+    public ActionResult prepare(SyncQuorum quorum, Endpoint upstream) throws PostgresException, InterruptedException {
+        if (!local.observe().inRecovery()) {
+            throw new PostgresException("The server is already a primary");
+        }
+        local.apply(local.standbySettings(Optional.of(upstream)).withQuorum(quorum), false);
+        return ActionResult.of("ready for promotion");
+    }
+
+    public static boolean isPrepared(SyncQuorum quorum, ServerObservation observed) {
+        return observed.inRecovery() && observed.synchronousStandbyNames().equals(ManagedSettings.formatAny(quorum));
+    }
+
+    /** Promotes a detached or prepared standby. The quorum applies from its first commit. */
+    public ActionResult promote(SyncQuorum quorum) throws PostgresException, InterruptedException {
+        ServerObservation before = local.observe();
+        if (before.inRecovery()) {
+            ManagedSettings settings = local.primarySettings(Optional.of(ManagedSettings.formatAny(quorum)));
+            if (!isPrepared(quorum, before)) {
+                if (!before.primaryConninfo().isEmpty() || before.receiver().isPresent()) {
+                    throw new PostgresException("Cannot promote a standby that is neither detached nor prepared");
+                }
+                local.apply(settings, false);
+            }
+            quorumApplier.invalidate();
+            local.sqlClient().queryValue(local.timeouts().call(), "SELECT pg_promote(false)");
+            // No reload is needed: the quorum is already in effect, and the other settings matter only for a standby.
+            local.configure(settings, false);
+            ServerObservation started = ReplayWait.find(
+                            local,
+                            local.timeouts().promote(),
+                            () -> Optional.of(local.observe()).filter(observed -> !observed.inRecovery()))
+                    .orElseThrow(() -> new PostgresException(
+                            "The promotion did not complete within holdfast.agent.postgres.promote-timeout"));
+            onPromotion.run();
+            quorumApplier.recordInitialQuorum(quorum, started);
+            quorumApplier.createSlotsLater(quorum);
+        } else if (quorumApplier.effectiveQuorum(before).isEmpty()) {
+            // An earlier promotion completed unobserved.
+            quorumApplier.apply(quorum);
+            quorumApplier.createSlots(quorum);
+        }
+        return ActionResult.of("promoted");
+    }
+
+    /**
+     * Cancels a requested promotion that may still complete, by stopping the server. The request does not survive a
+     * restart.
+     */
+    public void cancelPromotion() throws PostgresException, InterruptedException {
+        local.finishStopping();
+        if (local.isRunning() && local.awaitObservation().inRecovery()) {
+            local.stop();
+        }
+    }
+
+    /**
+     * Starts a primary again. Clients are accepted only when the quorum has flushed all of its WAL, because after a
+     * crash it can show commits that no standby has.
+     *
+     * @param quorum empty keeps the user's setting, and accepts clients immediately
+     * @param minimumPosition that the WAL of a stopped server must reach
+     */
+    public ActionResult resume(Optional<SyncQuorum> quorum, Optional<WalPosition> minimumPosition)
+            throws PostgresException, InterruptedException {
+        boolean hasQuorum =
+                quorum.filter(settings -> !settings.guaranteesNothing()).isPresent();
+        Optional<String> names = quorum.map(ManagedSettings::formatAny);
+        local.finishStopping();
+        if (local.isRunning() && isDetachedStandby(local.awaitObservation())) {
+            // The server was marked as a standby while it was down, and was started externally. It has received no WAL
+            // since.
+            local.stop();
+        }
+        if (!local.isRunning()) {
+            if (minimumPosition.isPresent()) {
+                requireWalUpTo(minimumPosition.get());
+            }
+            local.configure(local.primarySettings(names), hasQuorum);
+            local.dataDirectory().removeStandbySignal();
+            local.start();
+            ServerObservation started = local.awaitObservation();
+            if (!started.inRecovery()) {
+                quorum.ifPresent(settings -> quorumApplier.recordInitialQuorum(settings, started));
+            }
+        }
+        ServerObservation current = local.awaitObservation();
+        if (current.inRecovery()) {
+            throw new PostgresException("The server is a standby");
+        }
+        if (!isConfiguredAsPrimary(quorum)) {
+            // Do this before any wait: with a standby's settings on disk, the next reload would block all commits.
+            local.dataDirectory().removeStandbySignal();
+            local.configure(local.primarySettings(names), local.dataDirectory().areClientsBlocked());
+        }
+        if (hasQuorum) {
+            Lsn walEnd = current.written().orElseThrow();
+            SyncQuorum standbys = quorum.orElseThrow();
+            if (!local.poller()
+                    .pollUntil(local.timeouts().stream(), () -> local.observe().isFlushedByQuorum(standbys, walEnd))) {
+                throw new PostgresException("Clients remain blocked: fewer than " + standbys.required()
+                        + " synchronous standbys have flushed WAL up to " + walEnd);
+            }
+        }
+        local.apply(local.primarySettings(names), false);
+        return ActionResult.of("running as the primary");
+    }
+
+    private void requireWalUpTo(WalPosition position) throws PostgresException {
+        if (!local.walDirectory()
+                .reaches(local.dataDirectory().readControlFile().checkpoint(), position)) {
+            String problem = "The data directory was rolled back: its WAL ends before LSN " + position
+                    + ", which a standby has flushed. The server is not started as the primary";
+            // The quorum counts on the former primary to hold every acknowledged write.
+            local.driftLog().record(problem, true);
+            throw new PostgresException(problem);
+        }
+    }
+
+    private static boolean isDetachedStandby(ServerObservation observed) {
+        return observed.inRecovery()
+                && observed.receiver().isEmpty()
+                && observed.primaryConninfo().isEmpty();
+    }
+
+    /**
+     * Returns whether the files on disk are those of a primary. A canceled shutdown may have left those of a standby.
+     */
+    public boolean isConfiguredAsPrimary(Optional<SyncQuorum> quorum) throws PostgresException {
+        return !local.dataDirectory().hasStandbySignal()
+                && local.dataDirectory().hasSettings(local.primarySettings(quorum.map(ManagedSettings::formatAny)));
+    }
+
+    /** Applies the quorum, and returns when no commit can be acknowledged by fewer standbys. */
+    public ActionResult applyQuorum(SyncQuorum quorum) throws PostgresException, InterruptedException {
+        if (local.observe().inRecovery()) {
+            throw new PostgresException("The server is a standby");
+        }
+        quorumApplier.createSlots(quorum);
+        quorumApplier.apply(quorum);
+        return ActionResult.of("synchronous_standby_names is '" + ManagedSettings.formatAny(quorum) + "'");
+    }
+
+    /**
+     * Rejects new client connections and terminates existing sessions. Commits that wait for a standby are never
+     * acknowledged.
+     */
+    public void blockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
+        local.apply(local.primarySettings(quorum.map(ManagedSettings::formatAny)), true);
+        local.sqlClient().queryValue(local.timeouts().call(), """
+                SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+                WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()
+                    AND NOT (usename = current_user AND application_name = ?)""", PostgresClient.APPLICATION_NAME);
+    }
+
+    public void unblockClients(Optional<SyncQuorum> quorum) throws PostgresException, InterruptedException {
+        local.apply(local.primarySettings(quorum.map(ManagedSettings::formatAny)), false);
+    }
+
+    /** Drops the slots. A standby that is disconnected by this reconnects, and finds that its slot is gone. */
+    public void dropSlots(Set<String> names) throws PostgresException, InterruptedException {
+        if (local.observe().inRecovery()) {
+            throw new PostgresException("The server is a standby");
+        }
+        for (String name : names) {
+            boolean dropped = local.poller().pollUntil(local.timeouts().call(), () -> dropSlot(name));
+            if (!dropped) {
+                throw new PostgresException("Cannot drop replication slot " + name + ", because it is still in use");
+            }
+        }
+    }
+
+    private boolean dropSlot(String name) throws PostgresException {
+        return local.sqlClient().withConnection(local.timeouts().call(), connection -> {
+            PostgresClient.queryValue(
+                    connection,
+                    "SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots"
+                            + " WHERE slot_name = ? AND slot_type = 'physical' AND active",
+                    name);
+            PostgresClient.queryValue(
+                    connection,
+                    "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
+                            + " WHERE slot_name = ? AND slot_type = 'physical' AND NOT active",
+                    name);
+            return PostgresClient.queryValue(connection, "SELECT 1 FROM pg_replication_slots WHERE slot_name = ?", name)
+                    .isEmpty();
+        });
+    }
+}

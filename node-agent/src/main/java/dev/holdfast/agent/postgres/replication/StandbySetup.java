@@ -1,0 +1,492 @@
+package dev.holdfast.agent.postgres.replication;
+
+import dev.holdfast.agent.postgres.ActionResult;
+import dev.holdfast.agent.postgres.ControlFile;
+import dev.holdfast.agent.postgres.EngineSettings;
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.agent.postgres.clone.DataDirectoryCopier;
+import dev.holdfast.agent.postgres.clone.DataDirectorySwap;
+import dev.holdfast.agent.postgres.clone.InPlaceRewind;
+import dev.holdfast.agent.postgres.config.DataDirectory;
+import dev.holdfast.agent.postgres.config.ManagedSettings;
+import dev.holdfast.agent.postgres.process.LocalServer;
+import dev.holdfast.agent.postgres.process.LogicalSlots;
+import dev.holdfast.agent.postgres.process.PostgresClient;
+import dev.holdfast.agent.postgres.process.Postmaster;
+import dev.holdfast.agent.postgres.process.ServerObservation;
+import dev.holdfast.agent.postgres.wal.TimelineHistory;
+import dev.holdfast.agent.postgres.wal.WalDirectory;
+import dev.holdfast.agent.postgres.wal.WalDivergence;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.postgres.DivergedWal;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.SlotName;
+import dev.holdfast.model.replication.FencingToken;
+import dev.holdfast.model.replication.SyncQuorum;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the server a standby of an upstream with the least invasive method (repoint, rewind or clone), and detaches it.
+ */
+public final class StandbySetup {
+
+    private static final Logger log = LoggerFactory.getLogger(StandbySetup.class);
+
+    /** The number of consecutive checks that must find no WAL receiver. */
+    private static final int CHECKS_WITHOUT_RECEIVER = 2;
+
+    private final LocalServer local;
+    private final DataDirectorySwap swap;
+    private final DataDirectoryCopier copier;
+    private final InPlaceRewind inPlace;
+    private final DivergedWalTracker divergedWal;
+    private final InstantSource clock;
+
+    public StandbySetup(
+            LocalServer local,
+            DataDirectorySwap swap,
+            DataDirectoryCopier copier,
+            InPlaceRewind inPlace,
+            DivergedWalTracker divergedWal,
+            InstantSource clock) {
+        this.local = local;
+        this.swap = swap;
+        this.copier = copier;
+        this.inPlace = inPlace;
+        this.divergedWal = divergedWal;
+        this.clock = clock;
+    }
+
+    public ActionResult follow(Endpoint upstream, FencingToken token) throws PostgresException, InterruptedException {
+        swap.recover();
+        DataDirectory data = local.dataDirectory();
+        if (local.unusableDataMarker().isSet()) {
+            return reinitialize(upstream, token);
+        }
+        if (!data.exists()) {
+            local.requireNoData();
+            return reinitialize(upstream, token);
+        }
+        stopPrimary();
+        boolean canResumeAsStandby =
+                local.isRunning() || data.readControlFile().state().wasStandby() || data.hasBackupLabel();
+        data.createStandbySignal();
+        try (PostgresClient source = local.clientFor(upstream).withConnectionPool()) {
+            return follow(upstream, source, canResumeAsStandby, token);
+        }
+    }
+
+    private ActionResult follow(
+            Endpoint upstream, PostgresClient source, boolean canResumeAsStandby, FencingToken token)
+            throws PostgresException, InterruptedException {
+        DataDirectory data = local.dataDirectory();
+        // Query this server before the upstream: while both are streaming, the one that is queried later appears to be
+        // ahead.
+        Optional<ServerObservation> localState =
+                local.isRunning() ? Optional.of(local.awaitObservation()) : Optional.empty();
+        ServerObservation primary = awaitUpstream(
+                source,
+                observed -> !observed.inRecovery()
+                        || localState
+                                .filter(before -> canCascadeFrom(before, observed))
+                                .isPresent());
+        String systemIdentifier = data.readControlFile().systemIdentifier();
+        if (!primary.systemIdentifier().equals(systemIdentifier)) {
+            throw new PostgresException("Upstream " + upstream + " has system identifier " + primary.systemIdentifier()
+                    + ", but this node has " + systemIdentifier + ". Reinitialize this node to replace its data");
+        }
+        local.createSlot(source, SlotName.of(local.settings().node()));
+        if (primary.inRecovery()) {
+            local.apply(local.standbySettings(Optional.of(upstream)), false);
+            awaitStreaming(upstream);
+            return ActionResult.of("streaming from " + upstream + ", a standby that has all WAL of this node");
+        }
+        if (!local.isRunning() && (canResumeAsStandby || !mayHaveDiverged(source, primary))) {
+            local.configure(local.standbySettings(Optional.of(upstream)), false);
+            local.start();
+        }
+        if (local.isRunning() && !hasDiverged(source, primary, local.awaitObservation())) {
+            local.apply(local.standbySettings(Optional.of(upstream)), false);
+            boolean restored = catchUpFromArchive(upstream, source, primary);
+            awaitStreaming(upstream);
+            return ActionResult.of(
+                    "streaming from " + upstream + (restored ? " after restoring WAL from the archive" : ""));
+        }
+        return replaceDiverged(upstream, source, primary, token);
+    }
+
+    /**
+     * Returns whether the upstream is a standby that has all WAL of this one. This standby can then stream from it,
+     * either to follow it to the new timeline at promotion, which shortens the write outage, or to fetch missing WAL
+     * before its own promotion.
+     */
+    private static boolean canCascadeFrom(ServerObservation localState, ServerObservation upstream) {
+        return localState.inRecovery()
+                && localState.endKnown()
+                && upstream.systemIdentifier().equals(localState.systemIdentifier())
+                && upstream.timeline() == localState.timeline()
+                && localState
+                                .flushed()
+                                .orElse(Lsn.ZERO)
+                                .compareTo(upstream.flushed().orElse(Lsn.ZERO))
+                        <= 0;
+    }
+
+    /**
+     * Catches up from the archive if the standby is too far behind to stream, and returns whether it did. Only WAL of
+     * the upstream's own timeline is restored: on an older timeline, a former primary may have archived WAL beyond the
+     * fork.
+     */
+    private boolean catchUpFromArchive(Endpoint upstream, PostgresClient source, ServerObservation primary)
+            throws PostgresException, InterruptedException {
+        Optional<String> command = local.settings().restoreCommand();
+        ServerObservation localState = local.awaitObservation();
+        if (command.isEmpty()
+                || localState.timeline() != primary.timeline()
+                || !lacksWalFor(localState, source, primary)) {
+            return false;
+        }
+        ManagedSettings settings = local.standbySettings(Optional.of(upstream));
+        local.apply(settings.withRestoreCommand(command.get()), false);
+        try {
+            boolean streaming = local.poller()
+                    .pollUntil(local.timeouts().copy(), () -> awaitRestoreProgress(upstream, source, primary));
+            if (!streaming) {
+                throw new PostgresException("Timed out restoring WAL from the archive");
+            }
+        } catch (PostgresException e) {
+            local.apply(settings, false);
+            throw e;
+        }
+        local.apply(settings, false);
+        return true;
+    }
+
+    private boolean lacksWalFor(ServerObservation standby, PostgresClient upstream, ServerObservation primary)
+            throws PostgresException {
+        Lsn next = standby.flushed().orElse(Lsn.ZERO);
+        if (next.compareTo(primary.written().orElseThrow()) >= 0) {
+            return false;
+        }
+        String file = WalDirectory.segmentName(primary.timeline(), next.value(), primary.segmentSize());
+        return upstream.queryValue(local.timeouts().call(), "SELECT (pg_stat_file(?, true)).size", "pg_wal/" + file)
+                .isEmpty();
+    }
+
+    /** Waits for replay to advance, and returns whether the standby is streaming. Fails if replay is stuck. */
+    private boolean awaitRestoreProgress(Endpoint upstream, PostgresClient source, ServerObservation primary)
+            throws PostgresException, InterruptedException {
+        Lsn before = local.observe().replayed().orElse(Lsn.ZERO);
+        boolean progressed = local.poller().pollUntil(local.timeouts().stream(), () -> {
+            ServerObservation current = local.observe();
+            return current.replayed().orElse(Lsn.ZERO).compareTo(before) > 0
+                    || canKeepStreaming(current, upstream, source, primary);
+        });
+        if (!progressed) {
+            throw new PostgresException("WAL that " + upstream + " has removed cannot be restored with restore-command."
+                    + " Reinitialize this standby");
+        }
+        return canKeepStreaming(local.observe(), upstream, source, primary);
+    }
+
+    /**
+     * Also checks the upstream's files, because a WAL receiver reports streaming until it learns that the requested
+     * segment was removed.
+     */
+    private boolean canKeepStreaming(
+            ServerObservation standby, Endpoint upstream, PostgresClient source, ServerObservation primary)
+            throws PostgresException {
+        return standby.isStreamingFrom(upstream) && !lacksWalFor(standby, source, primary);
+    }
+
+    /** Clones the upstream and streams from it. The old data is retained next to the data directory. */
+    public ActionResult reinitialize(Endpoint upstream, FencingToken token)
+            throws PostgresException, InterruptedException {
+        if (local.unusableDataMarker().isSet()) {
+            inPlace.killOrphan();
+        }
+        stopPrimary();
+        try (PostgresClient source = local.clientFor(upstream).withConnectionPool()) {
+            ServerObservation primary = awaitPrimary(source);
+            local.createSlot(source, SlotName.of(local.settings().node()));
+            divergedWal.measure(source, primary, token);
+            copier.prepareClone(source);
+            releaseSlot();
+            try {
+                copier.clone(upstream, source);
+            } catch (PostgresException e) {
+                resumeStreaming(upstream, e);
+                throw e;
+            }
+            local.parameters()
+                    .setStandbyMinimums(source.hotStandbyLimits(local.timeouts().call()));
+        }
+        return swapInCopy(upstream, "cloned from " + upstream, Optional.of(token));
+    }
+
+    /** Stops streaming, because the clone needs this standby's slot. The standby keeps serving reads if possible. */
+    private void releaseSlot() throws PostgresException, InterruptedException {
+        if (!local.isRunning()) {
+            return;
+        }
+        boolean released;
+        try {
+            local.apply(local.standbySettings(Optional.empty()), false);
+            released = stopReceiver();
+        } catch (PostgresException e) {
+            log.info(
+                    "Stopping the standby before the clone, because its WAL receiver cannot be stopped: {}",
+                    e.getMessage());
+            released = false;
+        }
+        if (!released) {
+            local.stop();
+        }
+    }
+
+    /** Resumes streaming after a failed clone. If the standby was stopped, the supervisor restarts it. */
+    private void resumeStreaming(Endpoint upstream, PostgresException cause) throws InterruptedException {
+        try {
+            if (local.isRunning()) {
+                local.apply(local.standbySettings(Optional.of(upstream)), false);
+            }
+        } catch (PostgresException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    /**
+     * Stops streaming, and returns when the end of the server's WAL is known. A stopped server is started without an
+     * upstream. The empty {@code primary_conninfo} is persisted first, so that a restart cannot resume streaming.
+     *
+     * @param quorum the quorum that commits wait for after a promotion
+     */
+    public void detach(SyncQuorum quorum) throws PostgresException, InterruptedException {
+        local.finishStopping();
+        local.requireStandby();
+        local.apply(local.standbySettings(Optional.empty()).withQuorum(quorum), false);
+        if (!local.isRunning()) {
+            local.start();
+        }
+        // The startup process has now been signaled, and loads the new setting before it next chooses a WAL source. A
+        // receiver that it requested earlier already exists, or appears before the second check.
+        if (!stopReceiver()) {
+            throw new PostgresException("Timed out waiting for the WAL receiver to stop");
+        }
+        // After a restart the receive LSN is unknown, so the end of WAL is known only after replay.
+        if (!ReplayWait.pollUntil(
+                local, local.timeouts().start(), () -> local.observe().endKnown())) {
+            throw new PostgresException("Timed out replaying the local WAL");
+        }
+    }
+
+    public boolean isDetached(ServerObservation observed) throws PostgresException {
+        return observed.inRecovery()
+                && observed.receiver().isEmpty()
+                && observed.endKnown()
+                && local.dataDirectory().hasStandbySignal()
+                && local.isApplied(
+                        local.standbySettings(Optional.empty()).withStandbyNames(observed.synchronousStandbyNames()),
+                        observed);
+    }
+
+    public boolean isFollowing(Endpoint upstream, ServerObservation observed) throws PostgresException {
+        return observed.inRecovery()
+                && observed.isStreamingFrom(upstream)
+                && local.dataDirectory().hasStandbySignal()
+                && local.isApplied(local.standbySettings(Optional.of(upstream)), observed);
+    }
+
+    /**
+     * Stops the server if it may be a primary. That includes a frozen primary, which does not respond, and one that is
+     * already stopping.
+     */
+    private void stopPrimary() throws PostgresException, InterruptedException {
+        DataDirectory data = local.dataDirectory();
+        boolean mayBePrimary = local.isStopping()
+                || (local.isRunning()
+                        && (!data.hasStandbySignal()
+                                || !local.awaitObservation().inRecovery()));
+        if (mayBePrimary) {
+            local.awaitArchiver();
+            data.createStandbySignal();
+            local.stop(Postmaster.ShutdownMode.FAST);
+        }
+    }
+
+    private boolean stopReceiver() throws PostgresException, InterruptedException {
+        List<Boolean> idleChecks = new ArrayList<>();
+        return ReplayWait.pollUntil(local, local.timeouts().stream(), () -> {
+            boolean none = ensureNoReceiver();
+            if (!none) {
+                idleChecks.clear();
+            }
+            return none && idleChecks.add(true) && idleChecks.size() >= CHECKS_WITHOUT_RECEIVER;
+        });
+    }
+
+    /**
+     * Terminates the WAL receiver, and returns true if there was none. A receiver that is still connecting is visible
+     * only as a process.
+     */
+    private boolean ensureNoReceiver() throws PostgresException {
+        return local.sqlClient().queryValue(local.timeouts().call(), """
+                        SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'walreceiver'
+                        UNION ALL SELECT false FROM pg_stat_wal_receiver""").isEmpty();
+    }
+
+    private ActionResult replaceDiverged(
+            Endpoint upstream, PostgresClient source, ServerObservation primary, FencingToken token)
+            throws PostgresException, InterruptedException {
+        local.stop();
+        Optional<DivergedWal.Extent> diverged = divergedWal.measure(source, primary, token);
+        Optional<FencingToken> clonedBy = local.clonedBy();
+        Optional<String> failure;
+        if (diverged.isPresent() && inPlace.isSafe(source, diverged.get().from())) {
+            Path saved = inPlace.saveDivergedWal(diverged.get(), primary.segmentSize(), clock.instant());
+            failure = inPlace.rewind(upstream, source, saved);
+            if (failure.isEmpty()) {
+                return startRewound(upstream, saved, clonedBy);
+            }
+        } else {
+            failure = copier.rewindCopy(upstream, source);
+            if (failure.isEmpty()) {
+                return swapInCopy(upstream, "rewound to " + upstream, clonedBy);
+            }
+        }
+        log.warn("Cloning {}, because {}", upstream, failure.get());
+        copier.prepareClone(source);
+        copier.clone(upstream, source);
+        local.parameters()
+                .setStandbyMinimums(source.hotStandbyLimits(local.timeouts().call()));
+        return swapInCopy(upstream, "cloned from " + upstream + ", because " + failure.get(), Optional.of(token));
+    }
+
+    /** {@code pg_rewind} has replaced the configuration files with the primary's. */
+    private ActionResult startRewound(Endpoint upstream, Path saved, Optional<FencingToken> clonedBy)
+            throws PostgresException, InterruptedException {
+        DataDirectory data = local.dataDirectory();
+        data.createStandbySignal();
+        data.copyUserConfigurationFrom(saved);
+        data.markCloned(local.settings().node(), clonedBy);
+        local.configure(local.standbySettings(Optional.of(upstream)), false);
+        String method = "rewound in place to " + upstream;
+        divergedWal.recordRetained(Optional.of(saved), method);
+        local.unusableDataMarker().clear();
+        local.start();
+        awaitStreaming(upstream);
+        return new ActionResult(method + "; the diverged WAL is in " + saved, Optional.of(saved));
+    }
+
+    /**
+     * Replaces the data directory with the staging copy and starts the standby.
+     *
+     * @param clonedBy swapped in together with the data, because a copy contains the marker of its source
+     */
+    private ActionResult swapInCopy(Endpoint upstream, String method, Optional<FencingToken> clonedBy)
+            throws PostgresException, InterruptedException {
+        EngineSettings settings = local.settings();
+        DataDirectory staging = new DataDirectory(
+                swap.stagingDirectory(), settings.configuration().orElse(swap.stagingDirectory()));
+        // An unfinished rewind may have replaced the node's own files with the primary's.
+        Optional<Path> saved = local.unusableDataMarker().savedDirectory();
+        if (local.dataDirectory().exists()) {
+            staging.copyUserConfigurationFrom(saved.orElse(settings.data()));
+        }
+        staging.createStandbySignal();
+        staging.markCloned(settings.node(), clonedBy);
+        local.configure(staging, local.standbySettings(Optional.of(upstream)), false);
+        local.stop();
+        copier.preserveWalLink(local.unusableDataMarker());
+        Optional<Path> retained = swap.swapIn(clock.instant());
+        local.unusableDataMarker().clear();
+        divergedWal.recordRetained(saved.or(() -> retained), method);
+        local.start();
+        awaitStreaming(upstream);
+        return new ActionResult(
+                method + retained.map(path -> "; the old data is in " + path).orElse(""), retained);
+    }
+
+    private ServerObservation awaitPrimary(PostgresClient source) throws PostgresException, InterruptedException {
+        return awaitUpstream(source, observed -> !observed.inRecovery());
+    }
+
+    /** Waits until the upstream responds and satisfies the predicate. */
+    private ServerObservation awaitUpstream(PostgresClient source, Predicate<ServerObservation> suitable)
+            throws PostgresException, InterruptedException {
+        List<PostgresException> failures = new ArrayList<>();
+        List<ServerObservation> observed = new ArrayList<>();
+        boolean found = local.poller().pollUntil(local.timeouts().stream(), () -> {
+            try {
+                observed.add(source.observe(local.timeouts().call()));
+                return suitable.test(observed.getLast());
+            } catch (PostgresException e) {
+                failures.clear(); // Only the last failure is reported.
+                return !failures.add(e);
+            }
+        });
+        if (!found) {
+            throw observed.isEmpty() ? failures.getLast() : new PostgresException("The upstream is not a primary");
+        }
+        return observed.getLast();
+    }
+
+    private void awaitStreaming(Endpoint upstream) throws PostgresException, InterruptedException {
+
+        if (!ReplayWait.pollUntil(
+                local, local.timeouts().stream(), () -> local.awaitObservation().isStreamingFrom(upstream))) {
+            throw new PostgresException(
+                    "The standby is not streaming from " + upstream + ". Check the server log; if the"
+                            + " upstream has removed WAL that the standby needs, reinitialize the standby");
+        }
+        local.sqlClient().queryValue(local.timeouts().call(), """
+                SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots
+                WHERE slot_type = 'physical' AND NOT active AND starts_with(slot_name, ?)""", SlotName.PREFIX);
+        LogicalSlots.dropOrphans(local);
+    }
+
+    /** Checks a running standby for divergence. */
+    private boolean hasDiverged(PostgresClient source, ServerObservation primary, ServerObservation localState)
+            throws PostgresException {
+        Lsn end = localState.flushed().orElse(Lsn.ZERO);
+        return checkDivergence(source, primary, new WalDivergence.Local(localState.timeline(), end, false));
+    }
+
+    /**
+     * Checks a stopped former primary for divergence. After an unclean shutdown it must first replay its WAL. If that
+     * WAL does not extend beyond the upstream's history, the server can follow as it is, which is checked again when it
+     * runs.
+     */
+    private boolean mayHaveDiverged(PostgresClient source, ServerObservation primary) throws PostgresException {
+        ControlFile control = local.dataDirectory().readControlFile();
+        return control.state() == ControlFile.State.SHUT_DOWN
+                ? checkDivergence(
+                        source, primary, new WalDivergence.Local(control.timeline(), control.checkpoint(), true))
+                : divergedWal.mayHaveDiverged(source, primary);
+    }
+
+    private boolean checkDivergence(PostgresClient source, ServerObservation primary, WalDivergence.Local localState)
+            throws PostgresException {
+        TimelineHistory history = source.queryTimelineHistory(local.timeouts().call(), primary.timeline());
+        // Query the upstream again, because WAL that was just received may be ahead of the earlier observation.
+        Lsn end = source.observe(local.timeouts().call()).written().orElseThrow();
+        boolean diverged = WalDivergence.compare(localState, new WalDivergence.Upstream(history, end))
+                == WalDivergence.Result.DIVERGED;
+        if (diverged && localState.timeline() == primary.timeline()) {
+            // A rewind or clone could destroy the only copy of acknowledged writes.
+            String problem = "This node is ahead of the primary on timeline " + localState.timeline() + ", at LSN "
+                    + localState.end()
+                    + ", so the primary may have been rolled back. Fail over, or reinitialize this node to discard its data";
+            local.driftLog().record(problem, false);
+            throw new PostgresException(problem);
+        }
+        return diverged;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.holdfast.agent.postgres.wal;
+
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.postgres.Lsn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The ancestors of a timeline, oldest first, with their switch points.
+ *
+ * @param timeline the timeline that this history belongs to
+ */
+public record TimelineHistory(long timeline, List<Fork> forks) {
+
+    /** An ancestor timeline, and the LSN at which the next timeline forked from it. */
+    record Fork(long timeline, Lsn switchPoint) {}
+
+    public TimelineHistory {
+        forks = List.copyOf(forks);
+    }
+
+    /** The first timeline, which has no history. */
+    public static final long FIRST = 1;
+
+    /** Returns the name of the history file in {@code pg_wal}. */
+    public static String fileName(long timeline) {
+        return String.format(Locale.ROOT, "%08X.history", timeline);
+    }
+
+    public static TimelineHistory parse(long timeline, String content) throws PostgresException {
+        List<Fork> forks = new ArrayList<>();
+        for (String line : content.lines().map(String::strip).toList()) {
+            if (!line.isEmpty() && !line.startsWith("#")) {
+                String[] fields = line.split("\\s+", 3);
+                try {
+                    forks.add(new Fork(Long.parseLong(fields[0]), Lsn.parse(fields[1])));
+                } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
+                    throw new PostgresException(
+                            "Malformed line in the history of timeline " + timeline + ": " + line, e);
+                }
+            }
+        }
+        return new TimelineHistory(timeline, forks);
+    }
+
+    /** Returns the LSN at which this history forked from {@code other}, or empty if that is not an ancestor. */
+    public Optional<Lsn> switchPoint(long other) {
+        return forks.stream()
+                .filter(fork -> fork.timeline() == other)
+                .map(Fork::switchPoint)
+                .findFirst();
+    }
+
+    /**
+     * Returns the LSN up to which both histories have the same WAL, or empty if the timelines are equal or unrelated.
+     */
+    public Optional<Lsn> commonEnd(TimelineHistory other) {
+        if (timeline == other.timeline) {
+            return Optional.empty();
+        }
+        Optional<Lsn> ancestorEnd = other.switchPoint(timeline);
+        if (ancestorEnd.isPresent()) {
+            return ancestorEnd;
+        }
+        for (Fork fork : forks.reversed()) {
+            Optional<Lsn> otherEnd = other.timeline == fork.timeline()
+                    ? Optional.of(fork.switchPoint())
+                    : other.switchPoint(fork.timeline());
+            if (otherEnd.isPresent()) {
+                return otherEnd.filter(at -> at.isBefore(fork.switchPoint())).or(() -> Optional.of(fork.switchPoint()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the LSN at which this timeline forked from its parent, or empty for the first timeline. */
+    public Optional<Lsn> forkLsn() {
+        return forks.isEmpty() ? Optional.empty() : Optional.of(forks.getLast().switchPoint());
+    }
+}

@@ -1,0 +1,200 @@
+package dev.holdfast.agent.postgres.wal;
+
+import dev.holdfast.agent.postgres.PostgresException;
+import dev.holdfast.model.postgres.DivergedWal;
+import dev.holdfast.model.postgres.Lsn;
+import dev.holdfast.model.postgres.WalPosition;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the files in {@code pg_wal}. Works whether or not the server is running. */
+public final class WalDirectory {
+
+    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
+
+    private static final int TIMELINE_DIGITS = 8;
+
+    /** The header sizes of a page and of a segment's first page, which are the same in all versions. */
+    private static final int PAGE_HEADER_SIZE = 24;
+
+    private static final int LONG_PAGE_HEADER_SIZE = 40;
+
+    /** The offset of the page size in a segment's header. */
+    private static final int PAGE_SIZE_OFFSET = 36;
+
+    private static final int ALIGNMENT = 8;
+
+    private static final long SEGMENTS_BASE = 0x1_0000_0000L;
+
+    private final Path directory;
+
+    public WalDirectory(Path data) {
+        this.directory = data.resolve("pg_wal");
+    }
+
+    /**
+     * Returns the timeline of the WAL that ends at the position: the newest one that has a segment with its last byte.
+     * A standby has segments only of timelines that it has received. Empty if there is no such segment.
+     */
+    public Optional<Long> timelineAt(Lsn end, long segmentSize) throws PostgresException {
+        if (end.value() == 0) {
+            return Optional.empty();
+        }
+        String name = segmentName(0, end.value() - 1, segmentSize).substring(TIMELINE_DIGITS);
+        return segments().stream()
+                .filter(each -> each.endsWith(name))
+                .map(each -> Long.parseLong(each.substring(0, TIMELINE_DIGITS), 16))
+                .max(Long::compare);
+    }
+
+    /** Returns the newest timeline that has a segment, or empty if there is no WAL. */
+    public Optional<Long> newestTimeline() throws PostgresException {
+        return segments().stream()
+                .map(each -> Long.parseLong(each.substring(0, TIMELINE_DIGITS), 16))
+                .max(Long::compare);
+    }
+
+    /** Returns the timeline's history, or empty if its history file is missing. */
+    public Optional<TimelineHistory> readHistory(long timeline) throws PostgresException {
+        if (timeline == TimelineHistory.FIRST) {
+            return Optional.of(new TimelineHistory(timeline, List.of()));
+        }
+        Path file = directory.resolve(TimelineHistory.fileName(timeline));
+        try {
+            return Files.exists(file)
+                    ? Optional.of(TimelineHistory.parse(timeline, Files.readString(file)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the extent of WAL from the position to the last complete record. */
+    public DivergedWal.Extent scanFrom(Lsn from) throws PostgresException {
+        return WalReader.read(directory, segments(), from);
+    }
+
+    /** Returns whether the WAL of a stopped server, whose last checkpoint is given, extends to the position. */
+    public boolean reaches(Lsn checkpoint, WalPosition position) throws PostgresException {
+        if (newestTimeline().orElse(0L) < position.timeline()) {
+            return false;
+        }
+        Lsn end = position.flushed();
+        // One page usually decides. The pages after a segment switch are blank, so only then is a full scan needed.
+        return !checkpoint.isBefore(end)
+                || WalReader.isWrittenUpTo(directory, segments(), end)
+                || !scanFrom(checkpoint).end().isBefore(end);
+    }
+
+    /** Returns the names of the segments, of any timeline, that hold WAL between the two positions. */
+    public List<String> filesCovering(Lsn from, Lsn end, long segmentSize) throws PostgresException {
+        return segments().stream()
+                .filter(name -> compareSegment(name, from.value(), segmentSize) >= 0
+                        && compareSegment(name, end.value(), segmentSize) <= 0)
+                .toList();
+    }
+
+    /** Returns whether a complete record starts at the position. */
+    public boolean hasRecordAt(Lsn from) throws PostgresException {
+        return WalReader.hasRecordAt(directory, segments(), from);
+    }
+
+    /**
+     * Returns where the timeline forked from its parent: zero for the first timeline, and empty if its history file is
+     * missing.
+     */
+    public Optional<Lsn> forkLsn(long timeline) throws PostgresException {
+        return timeline == TimelineHistory.FIRST
+                ? Optional.of(Lsn.ZERO)
+                : readHistory(timeline).flatMap(TimelineHistory::forkLsn);
+    }
+
+    /**
+     * Returns the end of the record that starts at the position, or empty if its segment is missing. For a shutdown
+     * checkpoint this is the end of WAL, which is the position that fully caught-up standbys report.
+     */
+    public Optional<Lsn> endOfRecord(long timeline, Lsn start) throws PostgresException {
+        Optional<String> any = segments().stream().findFirst();
+        if (any.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            long segmentSize = Files.size(directory.resolve(any.get()));
+            Path file = directory.resolve(segmentName(timeline, start.value(), segmentSize));
+            if (!Files.exists(file)) {
+                return Optional.empty();
+            }
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+                long length =
+                        Integer.toUnsignedLong(readInt(channel, Long.remainderUnsigned(start.value(), segmentSize)));
+                long pageSize = Integer.toUnsignedLong(readInt(channel, PAGE_SIZE_OFFSET));
+                return Optional.of(recordEnd(start.value(), length, pageSize, segmentSize));
+            }
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read the WAL in " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Computes the end of a record. Records are aligned, and continue after the header of the next page. */
+    public static Lsn recordEnd(long start, long length, long pageSize, long segmentSize) {
+        long remaining = (length + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
+        long position = start;
+        long pageRemaining = pageSize - Long.remainderUnsigned(position, pageSize);
+        while (remaining > pageRemaining) {
+            remaining -= pageRemaining;
+            position += pageRemaining;
+            int header = Long.remainderUnsigned(position, segmentSize) == 0 ? LONG_PAGE_HEADER_SIZE : PAGE_HEADER_SIZE;
+            position += header;
+            pageRemaining = pageSize - header;
+        }
+        return new Lsn(position + remaining);
+    }
+
+    /** Returns the name of the segment that contains the position. */
+    public static String segmentName(long timeline, long position, long segmentSize) {
+        long number = Long.divideUnsigned(position, segmentSize);
+        long perBase = SEGMENTS_BASE / segmentSize;
+        return String.format(Locale.ROOT, "%08X%08X%08X", timeline, number / perBase, number % perBase);
+    }
+
+    /**
+     * Compares a segment of any timeline with a position: zero if it contains the position, positive if it starts after
+     * it, and negative if it ends before it.
+     */
+    static int compareSegment(String name, long position, long segmentSize) {
+        return name.substring(TIMELINE_DIGITS)
+                .compareTo(segmentName(0, position, segmentSize).substring(TIMELINE_DIGITS));
+    }
+
+    private static int readInt(FileChannel channel, long position) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder());
+        while (bytes.hasRemaining()) {
+            if (channel.read(bytes, position + bytes.position()) < 0) {
+                throw new IOException("a WAL segment is truncated");
+            }
+        }
+        return bytes.getInt(0);
+    }
+
+    /** Returns the segment names, oldest first. Newer segments may be preallocated and empty. */
+    private List<String> segments() throws PostgresException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> SEGMENT.matcher(name).matches())
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new PostgresException("Cannot read " + directory + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.holdfast.region.deployment;
+
+import dev.holdfast.api.access.AccessSettings;
+import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.client.HttpClients;
+import dev.holdfast.discovery.ServiceDirectory;
+import dev.holdfast.discovery.ServiceDiscoveryConfiguration;
+import dev.holdfast.discovery.ServiceId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateReplica;
+import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.deployment.host.HostAgentClients;
+import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
+import dev.holdfast.region.deployment.kubernetes.KubernetesSettings;
+import dev.holdfast.region.load.RegionTrafficPoller;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.client.RestClient;
+
+/** Configures deployment execution. */
+@Configuration(proxyBeanMethods = false)
+@Import(ServiceDiscoveryConfiguration.class)
+@EnableConfigurationProperties({DeploymentSettings.class, AccessSettings.class, KubernetesSettings.class})
+class DeploymentConfiguration {
+
+    /** Five base-36 characters give about 60 million distinct suffixes. */
+    private static final int SUFFIX_LENGTH = 5;
+
+    private static final int SUFFIX_BASE = 36;
+
+    /** Runs each call on a virtual thread; the number of hosts and gateways bounds the concurrency. */
+    @Bean(destroyMethod = "shutdownNow")
+    ExecutorService deploymentCalls() {
+        return Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("deployment-call-", 0).factory());
+    }
+
+    @Bean
+    HostAgentClients hostAgents(RestClient.Builder builder, DeploymentSettings settings, AccessSettings access) {
+        return new HostAgentClients(
+                new HttpClients(builder, settings.connectTimeout(), access.serviceToken()), settings.responseTimeout());
+    }
+
+    @Bean
+    HostDeployer hostDeployer(HostAgentClients clients, DeploymentSettings settings, ExecutorService deploymentCalls) {
+        return new HostDeployer(clients::clientFor, deploymentCalls, System::nanoTime, settings.hostLostAfter());
+    }
+
+    @Bean
+    KubernetesDeployer kubernetesDeployer(KubernetesSettings settings, ExecutorService deploymentCalls) {
+        Map<RegionId, KubernetesClient> clients = new HashMap<>();
+        settings.regions().forEach((region, clusterAccess) -> clients.put(region, settings.newClient(clusterAccess)));
+        return new KubernetesDeployer(clients, deploymentCalls, System::nanoTime);
+    }
+
+    @Bean
+    NodeTrafficPoller nodeTrafficPoller(
+            RestClient.Builder builder,
+            DeploymentSettings settings,
+            ServiceDirectory services,
+            AccessSettings access,
+            ExecutorService deploymentCalls) {
+        HttpClients clients = new HttpClients(builder, settings.connectTimeout(), access.serviceToken());
+        return new NodeTrafficPoller(
+                clients.clientsByAddress(
+                        GatewayTrafficApi.class, services.addresses(ServiceId.GATEWAYS), settings.responseTimeout()),
+                deploymentCalls);
+    }
+
+    @Bean
+    Controller<?> workloadController(
+            ReconcilerRuntime runtime,
+            ClusterStateReplica replica,
+            HostDeployer hosts,
+            KubernetesDeployer kubernetes,
+            NodeTrafficPoller gateways,
+            RegionTrafficPoller traffic,
+            WriteExecutor writeExecutor,
+            DeploymentSettings settings) {
+        SecureRandom random = new SecureRandom();
+        WorkloadReconciler reconciler = new WorkloadReconciler(
+                runtime,
+                new WorkloadReconciler.Dependencies(hosts, kubernetes, gateways, traffic::trafficRates),
+                () -> randomSuffix(random),
+                settings.interval());
+        replica.onChange(_ -> reconciler.onStoreChanged());
+        // Do not wait for the state replica after a local write, because the client might be waiting for a rollback.
+        writeExecutor.onWrite(reconciler::onStoreChanged);
+        return reconciler.controller();
+    }
+
+    private static String randomSuffix(SecureRandom random) {
+        StringBuilder suffix = new StringBuilder();
+        while (suffix.length() < SUFFIX_LENGTH) {
+            suffix.append(Character.forDigit(random.nextInt(SUFFIX_BASE), SUFFIX_BASE));
+        }
+        return suffix.toString();
+    }
+}

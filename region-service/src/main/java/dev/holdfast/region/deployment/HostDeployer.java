@@ -1,0 +1,204 @@
+package dev.holdfast.region.deployment;
+
+import dev.holdfast.api.host.HostApi;
+import dev.holdfast.api.host.InstanceReport;
+import dev.holdfast.api.host.InstanceSpec;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.client.CallHeaders;
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.region.deployment.model.Host;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/** Sends the desired instances to host agents and caches the reported state. Never blocks the caller. */
+final class HostDeployer {
+
+    private static final Logger log = LoggerFactory.getLogger(HostDeployer.class);
+
+    private final Function<Endpoint, HostApi> agents;
+    private final Executor executor;
+    private final LongSupplier nanoClock;
+    private final Duration lostAfter;
+    private final Map<HostId, HostState> hosts = new ConcurrentHashMap<>();
+
+    HostDeployer(Function<Endpoint, HostApi> agents, Executor executor, LongSupplier nanoClock, Duration lostAfter) {
+        this.agents = agents;
+        this.executor = executor;
+        this.nanoClock = nanoClock;
+        this.lostAfter = lostAfter;
+    }
+
+    /**
+     * The desired state of a host.
+     *
+     * @param run instances that must run
+     * @param stop instances that must stop
+     */
+    record DesiredInstances(Host host, Map<NodeId, InstanceSpec> run, Set<NodeId> stop) {
+
+        DesiredInstances {
+            run = Map.copyOf(run);
+            stop = Set.copyOf(stop);
+        }
+    }
+
+    /** The last reported state of a host, and the time of its last response or, before that, of the first request. */
+    private static final class HostState {
+
+        private volatile long lastResponseNanos;
+        private volatile Set<NodeId> stopped = Set.of();
+        private volatile Map<NodeId, CpuSample> cpu = Map.of();
+        private volatile boolean inFlight;
+        private volatile String error = "";
+
+        HostState(long now) {
+            lastResponseNanos = now;
+        }
+    }
+
+    /**
+     * The cumulative CPU time of an instance at a point on the monotonic clock.
+     *
+     * @param percent percentage of one CPU since the previous sample; empty if there is none
+     */
+    private record CpuSample(long sampledAtNanos, Duration total, OptionalDouble percent) {
+
+        static CpuSample of(long now, Duration total, @Nullable CpuSample before) {
+            // A CPU time that has decreased indicates a restart.
+            if (before == null || now <= before.sampledAtNanos || total.compareTo(before.total) < 0) {
+                return new CpuSample(now, total, OptionalDouble.empty());
+            }
+            double percent = 100.0 * total.minus(before.total).toNanos() / (now - before.sampledAtNanos);
+            return new CpuSample(now, total, OptionalDouble.of(percent));
+        }
+    }
+
+    /** Starts reconciling each listed host that has no request in flight, and discards the state of all other hosts. */
+    void submit(Collection<DesiredInstances> desiredInstances) {
+        hosts.keySet()
+                .retainAll(
+                        desiredInstances.stream().map(each -> each.host().id()).collect(Collectors.toSet()));
+        for (DesiredInstances each : desiredInstances) {
+            HostState host = hosts.computeIfAbsent(each.host().id(), id -> new HostState(nanoClock.getAsLong()));
+            if (!host.inFlight) {
+                host.inFlight = true;
+                executor.execute(() -> submit(each, host));
+            }
+        }
+    }
+
+    private void submit(DesiredInstances desiredInstances, HostState host) {
+        try {
+            host.stopped = CallHeaders.with(
+                    Map.of(HostApi.HOST_HEADER, desiredInstances.host().id().value()),
+                    () -> reconcileHost(
+                            desiredInstances,
+                            host,
+                            agents.apply(desiredInstances.host().agent())));
+            host.lastResponseNanos = nanoClock.getAsLong();
+            logOnChange(desiredInstances.host(), host, "");
+        } catch (RestClientException e) {
+            logOnChange(desiredInstances.host(), host, CallFailures.describe(e));
+        } finally {
+            host.inFlight = false;
+        }
+    }
+
+    /** Returns the instances that have stopped. */
+    private Set<NodeId> reconcileHost(DesiredInstances desiredInstances, HostState host, HostApi agent) {
+        Map<NodeId, InstanceReport> reports = new HashMap<>();
+        agent.instances().forEach(report -> reports.put(report.id(), report));
+        host.cpu = cpuUsage(reports.values(), host.cpu);
+        Set<NodeId> stopped = new HashSet<>();
+        desiredInstances.run().forEach((id, command) -> {
+            InstanceReport report = reports.get(id);
+            if (report == null) {
+                trySend(desiredInstances.host(), id, () -> agent.run(id, command));
+            } else if (report.state() == InstanceReport.State.TERMINATED) {
+                stopped.add(id);
+            }
+        });
+        for (NodeId id : desiredInstances.stop()) {
+            // Also stop instances that the host does not know, so that a delayed start command has no effect.
+            InstanceReport report = reports.get(id);
+            if (report == null || report.state() != InstanceReport.State.TERMINATED) {
+                report = trySend(desiredInstances.host(), id, () -> agent.terminate(id));
+            }
+            if (report != null && report.state() == InstanceReport.State.TERMINATED) {
+                stopped.add(id);
+            }
+        }
+        return Set.copyOf(stopped);
+    }
+
+    private Map<NodeId, CpuSample> cpuUsage(Collection<InstanceReport> reports, Map<NodeId, CpuSample> before) {
+        long now = nanoClock.getAsLong();
+        Map<NodeId, CpuSample> samples = new HashMap<>();
+        reports.forEach(report -> report.cpu()
+                .ifPresent(total -> samples.put(report.id(), CpuSample.of(now, total, before.get(report.id())))));
+        return Map.copyOf(samples);
+    }
+
+    /** Returns the mean usage of these instances as a percentage of one CPU, ignoring those without data. */
+    OptionalDouble cpuUsage(Collection<NodeId> instances) {
+        return hosts.values().stream()
+                .flatMap(host -> host.cpu.entrySet().stream())
+                .filter(sample -> instances.contains(sample.getKey()))
+                .flatMapToDouble(sample -> sample.getValue().percent().stream())
+                .average();
+    }
+
+    /** Logs a failure instead of throwing, so that one instance does not block the others. */
+    private static @Nullable InstanceReport trySend(Host host, NodeId id, Supplier<InstanceReport> command) {
+        try {
+            return command.get();
+        } catch (RestClientException e) {
+            log.warn("command to host {} for instance {} failed: {}", host.id(), id, CallFailures.describe(e));
+            return null;
+        }
+    }
+
+    /** Logs an error when it first appears or changes, and logs recovery. An empty string means no error. */
+    private static void logOnChange(Host host, HostState hostState, String error) {
+        if (error.equals(hostState.error)) {
+            return;
+        }
+        hostState.error = error;
+        if (error.isEmpty()) {
+            log.info("host {} is reachable again", host.id());
+        } else {
+            log.warn("request to host {} at {} failed: {}", host.id(), host.agent(), error);
+        }
+    }
+
+    /** Returns the hosts that have been unreachable for too long. */
+    Set<HostId> lostHosts() {
+        long now = nanoClock.getAsLong();
+        return hosts.entrySet().stream()
+                .filter(host -> now - host.getValue().lastResponseNanos > lostAfter.toNanos())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the instances that have stopped permanently. */
+    Set<NodeId> stoppedInstances() {
+        return hosts.values().stream().flatMap(host -> host.stopped.stream()).collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,114 @@
+package dev.holdfast.region.deployment;
+
+import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.client.RestClientException;
+
+/** Polls all gateways for the per-node traffic of clusters and caches the results. Never blocks the caller. */
+final class NodeTrafficPoller {
+
+    private static final Logger log = LoggerFactory.getLogger(NodeTrafficPoller.class);
+
+    private final Supplier<Map<String, GatewayTrafficApi>> gateways;
+    private final Executor executor;
+    private final Map<PollKey, PollResult> results = new ConcurrentHashMap<>();
+    private final Set<PollKey> inFlight = ConcurrentHashMap.newKeySet();
+
+    /** @param gateways supplies the current gateways by address */
+    NodeTrafficPoller(Supplier<Map<String, GatewayTrafficApi>> gateways, Executor executor) {
+        this.gateways = gateways;
+        this.executor = executor;
+    }
+
+    private record PollKey(String gateway, ClusterId cluster) {}
+
+    /**
+     * The result of one poll.
+     *
+     * @param nodes empty if the gateway did not respond
+     */
+    private record PollResult(Map<NodeId, NodeTrafficView> nodes, boolean succeeded) {
+
+        static final PollResult NONE = new PollResult(Map.of(), false);
+    }
+
+    /**
+     * Polls for these clusters, except where a request is in flight, and discards the results for all other clusters.
+     */
+    void poll(Collection<ClusterId> clusters) {
+        Map<String, GatewayTrafficApi> current = gateways.get();
+        results.keySet().removeIf(key -> !clusters.contains(key.cluster()) || !current.containsKey(key.gateway()));
+        for (ClusterId cluster : clusters) {
+            current.forEach((address, gateway) -> {
+                PollKey key = new PollKey(address, cluster);
+                if (inFlight.add(key)) {
+                    executor.execute(() -> poll(key, gateway));
+                }
+            });
+        }
+    }
+
+    private void poll(PollKey key, GatewayTrafficApi gateway) {
+        try {
+            results.put(
+                    key,
+                    new PollResult(
+                            gateway.nodes(key.cluster()).stream()
+                                    .collect(Collectors.toUnmodifiableMap(NodeTrafficView::node, Function.identity())),
+                            true));
+        } catch (RestClientException e) {
+            log.debug("failed to poll node traffic from gateway {}: {}", key.gateway(), CallFailures.describe(e));
+            results.put(key, PollResult.NONE);
+        } finally {
+            inFlight.remove(key);
+        }
+    }
+
+    /** Returns the given nodes that every gateway reports as drained. */
+    Set<NodeId> drainedNodes(ClusterId cluster, Collection<NodeId> nodes) {
+        List<PollResult> all = gateways.get().keySet().stream()
+                .map(gateway -> resultFor(gateway, cluster))
+                .toList();
+        Set<NodeId> drainedNodes = new HashSet<>();
+        if (!all.isEmpty() && all.stream().allMatch(PollResult::succeeded)) {
+            nodes.stream()
+                    .filter(node -> all.stream()
+                            .allMatch(result -> isDrained(result.nodes().get(node))))
+                    .forEach(drainedNodes::add);
+        }
+        return drainedNodes;
+    }
+
+    private static boolean isDrained(@Nullable NodeTrafficView node) {
+        return node == null || (!node.takesTraffic() && node.inFlight() == 0);
+    }
+
+    /** Returns the traffic counters of the nodes of the cluster by gateway. Omits gateways that did not respond. */
+    Map<String, Map<NodeId, NodeTrafficView>> trafficByGateway(ClusterId cluster) {
+        return gateways.get().keySet().stream()
+                .filter(gateway -> resultFor(gateway, cluster).succeeded())
+                .collect(Collectors.toUnmodifiableMap(
+                        Function.identity(),
+                        gateway -> resultFor(gateway, cluster).nodes()));
+    }
+
+    private PollResult resultFor(String gateway, ClusterId cluster) {
+        return results.getOrDefault(new PollKey(gateway, cluster), PollResult.NONE);
+    }
+}

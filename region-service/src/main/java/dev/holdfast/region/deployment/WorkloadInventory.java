@@ -1,0 +1,209 @@
+package dev.holdfast.region.deployment;
+
+import dev.holdfast.api.host.InstanceSpec;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
+import dev.holdfast.region.deployment.kubernetes.DesiredPods;
+import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.deployment.model.Resources;
+import dev.holdfast.region.deployment.model.Scale;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The state of all applications at one revision.
+ *
+ * @param workloads each application that is deployed or still has instances
+ * @param failures the applications that could not be loaded; their instances and pods are left as they are
+ * @param hosts the desired instances of each host
+ * @param pods the desired Kubernetes pods
+ */
+record WorkloadInventory(
+        Revision revision,
+        Map<ClusterId, Workload> workloads,
+        Map<ClusterId, RuntimeException> failures,
+        Autoscaler.TrafficShifts shifts,
+        List<HostDeployer.DesiredInstances> hosts,
+        List<DesiredPods> pods) {
+
+    private static final int MILLICORES_PER_CPU = 1000;
+
+    WorkloadInventory {
+        workloads = Map.copyOf(workloads);
+        failures = Map.copyOf(failures);
+        hosts = List.copyOf(hosts);
+        pods = List.copyOf(pods);
+    }
+
+    /**
+     * One application.
+     *
+     * @param declared its settings before scaling; empty unless it is deployed with scaling enabled
+     * @param scales its stored instance counts
+     */
+    record Workload(WorkloadSnapshot snapshot, Optional<ApplicationSettings> declared, List<Scale> scales) {
+
+        static Workload of(StateView view, WorkloadSnapshot snapshot) {
+            Optional<ApplicationSettings> declared = snapshot.deployedApplication()
+                    .filter(deployed -> deployed.application().settings().regions().values().stream()
+                            .anyMatch(regional -> regional.scaling().isPresent()))
+                    .flatMap(_ -> view.resource(RegionResources.APPLICATION, snapshot.cluster()))
+                    .map(Application::settings);
+            return new Workload(
+                    snapshot,
+                    declared,
+                    declared.isPresent() ? Workloads.scalesOf(view, snapshot.cluster()) : List.of());
+        }
+    }
+
+    /** Returns the applications that are declared or still have instances or pods. */
+    static Set<ClusterId> applicationIds(StateView view) {
+        return applicationIds(view, view.resources(RegionResources.INSTANCE), view.resources(RegionResources.POD_SET));
+    }
+
+    private static Set<ClusterId> applicationIds(StateView view, List<Instance> instances, List<PodSet> podSets) {
+        return Stream.of(
+                        view.resources(RegionResources.APPLICATION).stream().map(Application::cluster),
+                        instances.stream().map(Instance::application),
+                        podSets.stream().map(PodSet::application))
+                .flatMap(Function.identity())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    static WorkloadInventory of(StateView view) {
+        List<Host> hosts = view.resources(RegionResources.HOST);
+        List<Instance> instances = view.resources(RegionResources.INSTANCE);
+        List<PodSet> podSets = view.resources(RegionResources.POD_SET);
+        Map<ClusterId, Workload> workloads = new TreeMap<>();
+        Map<ClusterId, RuntimeException> failures = new HashMap<>();
+        Map<NodeId, InstanceSpec> specs = new HashMap<>();
+        for (ClusterId id : applicationIds(view, instances, podSets)) {
+            try {
+                WorkloadSnapshot snapshot = WorkloadSnapshot.of(view, id, hosts, instances, podSets);
+                snapshot.deployedApplication()
+                        .ifPresent(deployed -> snapshot.instances()
+                                .forEach(instance -> instanceSpec(instance, deployed)
+                                        .ifPresent(spec -> specs.put(instance.node(), spec))));
+                if (snapshot.deployedApplication().isPresent()
+                        || !snapshot.instances().isEmpty()
+                        || !snapshot.pods().isEmpty()) {
+                    workloads.put(id, Workload.of(view, snapshot));
+                }
+            } catch (RuntimeException e) {
+                // If the store itself has failed, the next query throws too.
+                failures.put(id, e);
+            }
+        }
+        Autoscaler.TrafficShifts shifts = Autoscaler.TrafficShifts.of(view);
+        List<WorkloadSnapshot> snapshots =
+                workloads.values().stream().map(Workload::snapshot).toList();
+        return new WorkloadInventory(
+                view.revision(),
+                workloads,
+                failures,
+                shifts,
+                desiredInstances(hosts, instances, specs),
+                desiredPods(snapshots, shifts.movesTraffic()));
+    }
+
+    private static List<DesiredPods> desiredPods(List<WorkloadSnapshot> snapshots, boolean movesTraffic) {
+        return snapshots.stream()
+                .flatMap(snapshot -> snapshot.pods().stream()
+                        .map(pods -> new DesiredPods(
+                                pods,
+                                snapshot.deployedApplication()
+                                        .flatMap(deployedApplication ->
+                                                podSpec(deployedApplication, snapshot, pods, movesTraffic)))))
+                .toList();
+    }
+
+    private static Optional<DesiredPods.Spec> podSpec(
+            WorkloadSnapshot.DeployedApplication deployedApplication,
+            WorkloadSnapshot snapshot,
+            PodSet pods,
+            boolean movesTraffic) {
+        return Optional.ofNullable(deployedApplication.releases().get(pods.release()))
+                .flatMap(release -> snapshot.clusterSnapshot()
+                        .map(clusterSnapshot -> new DesiredPods.Spec(
+                                release,
+                                deployedApplication.application().settings(),
+                                clusterSnapshot.cluster().settings(),
+                                autoscalerMinReplicas(deployedApplication, pods, movesTraffic))));
+    }
+
+    /** During an evacuation or failback, each region retains the instances that were added for it. */
+    private static Optional<Integer> autoscalerMinReplicas(
+            WorkloadSnapshot.DeployedApplication deployedApplication, PodSet pods, boolean movesTraffic) {
+        return Optional.ofNullable(
+                        deployedApplication.application().settings().regions().get(pods.region()))
+                .filter(_ -> deployedApplication.isAutoscaledByKubernetes(pods))
+                .flatMap(
+                        regional -> regional.scaling().map(scaling -> movesTraffic ? regional.nodes() : scaling.min()));
+    }
+
+    private static List<HostDeployer.DesiredInstances> desiredInstances(
+            List<Host> hosts, List<Instance> instances, Map<NodeId, InstanceSpec> specs) {
+        List<HostDeployer.DesiredInstances> desired = new ArrayList<>();
+        for (Host host : hosts) {
+            Map<NodeId, InstanceSpec> run = new HashMap<>();
+            Set<NodeId> stop = new HashSet<>();
+            instances.stream()
+                    .filter(instance -> instance.host().equals(host.id()))
+                    .forEach(instance -> {
+                        if (instance.state() == Instance.State.STOPPING) {
+                            stop.add(instance.node());
+                        } else if (specs.containsKey(instance.node())) {
+                            run.put(instance.node(), specs.get(instance.node()));
+                        }
+                    });
+            desired.add(new HostDeployer.DesiredInstances(host, run, stop));
+        }
+        return desired;
+    }
+
+    /** Returns empty if the release no longer exists. A running instance is then left alone until it must stop. */
+    private static Optional<InstanceSpec> instanceSpec(
+            Instance instance, WorkloadSnapshot.DeployedApplication deployedApplication) {
+        ApplicationSettings settings = deployedApplication.application().settings();
+        Resources resources = settings.resourcesIn(instance.region());
+        return Optional.ofNullable(deployedApplication.releases().get(instance.release()))
+                .flatMap(release -> release.artifact()
+                        .map(artifact -> new InstanceSpec(
+                                artifact,
+                                release.command(),
+                                settings.environmentOf(release, instance.region()),
+                                instance.port(),
+                                instance.region(),
+                                resources.cpu().map(cpu -> parseQuantity(cpu, MILLICORES_PER_CPU)),
+                                resources.memory().map(memory -> parseQuantity(memory, 1)),
+                                settings.stopTimeout())));
+    }
+
+    private static long parseQuantity(String quantity, int multiplier) {
+        return Quantity.getAmountInBytes(new Quantity(quantity))
+                .multiply(BigDecimal.valueOf(multiplier))
+                .max(BigDecimal.ONE)
+                .longValue();
+    }
+}

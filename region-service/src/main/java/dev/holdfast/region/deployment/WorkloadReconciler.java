@@ -1,0 +1,283 @@
+package dev.holdfast.region.deployment;
+
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.platform.reconciler.ControllerOptions;
+import dev.holdfast.platform.reconciler.ReconcileContext;
+import dev.holdfast.platform.reconciler.Reconciler;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.region.deployment.decision.WorkloadDecider;
+import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
+import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.load.TrafficRates;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the decisions of {@link WorkloadDecider} and scales each application, on one replica at a time. All durable
+ * state is in the store, and each decision is one transaction. A replica that takes over polls hosts and gateways
+ * again. The controller has one worker, so keys share the inventory without locking.
+ */
+final class WorkloadReconciler implements Reconciler<WorkloadReconciler.Key> {
+
+    private static final Logger log = LoggerFactory.getLogger(WorkloadReconciler.class);
+
+    private static final String NAME = "deployments";
+
+    /** How long deployments stall after the replica that holds the lease crashes. */
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(3);
+
+    private static final Key INVENTORY = new InventoryKey();
+
+    private final ClusterStateStore store;
+    private final HostDeployer hosts;
+    private final KubernetesDeployer kubernetes;
+    private final NodeTrafficPoller gateways;
+    private final Supplier<TrafficRates> traffic;
+    private final Supplier<String> suffixes;
+    private final Duration interval;
+    private final Controller<Key> controller;
+    private final Map<ClusterId, ApplicationState> applications = new HashMap<>();
+
+    /** Counts the changes of the store. Nothing is read while the count stays the same. */
+    private final AtomicLong changes = new AtomicLong();
+
+    private Set<Key> keys = Set.of();
+    private long keysListedAt = -1;
+    private @Nullable Loaded loaded;
+
+    sealed interface Key {}
+
+    /** Loads the inventory and submits it to hosts and Kubernetes clusters, which applications share. */
+    private record InventoryKey() implements Key {}
+
+    private record ApplicationKey(ClusterId id) implements Key {}
+
+    /** An inventory, with the change count and the grant of the lease at which it was read. */
+    private record Loaded(WorkloadInventory inventory, long changes, long fencingToken) {}
+
+    /** The in-memory state of one application. */
+    private final class ApplicationState {
+        private final CanaryMetrics canaryMetrics = new CanaryMetrics();
+        private final Autoscaler autoscaler = new Autoscaler(traffic, hosts::cpuUsage);
+        private int unschedulable;
+    }
+
+    /**
+     * The external systems that the reconciler uses.
+     *
+     * @param traffic supplies the traffic that gateways forwarded in the last few seconds
+     */
+    record Dependencies(
+            HostDeployer hosts,
+            KubernetesDeployer kubernetes,
+            NodeTrafficPoller gateways,
+            Supplier<TrafficRates> traffic) {}
+
+    /**
+     * Creates the reconciler.
+     *
+     * @param suffixes generates a short, unique alphanumeric suffix for each new instance ID
+     */
+    WorkloadReconciler(
+            ReconcilerRuntime runtime, Dependencies dependencies, Supplier<String> suffixes, Duration interval) {
+        this.store = runtime.store();
+        this.hosts = dependencies.hosts();
+        this.kubernetes = dependencies.kubernetes();
+        this.gateways = dependencies.gateways();
+        this.traffic = dependencies.traffic();
+        this.suffixes = suffixes;
+        this.interval = interval;
+        this.controller = runtime.newController(new ControllerOptions(NAME, 1, LEASE_DURATION, interval), this);
+    }
+
+    Controller<Key> controller() {
+        return controller;
+    }
+
+    /** Reloads the inventory and reconciles all applications as soon as possible. Thread-safe. */
+    void onStoreChanged() {
+        changes.incrementAndGet();
+        controller.refreshKeys();
+        controller.wake(INVENTORY);
+    }
+
+    @Override
+    public Set<Key> keys() {
+        long current = changes.get();
+        // A replica without the lease needs keys only to compete for it, so outdated ones are sufficient.
+        if (current != keysListedAt && (keys.isEmpty() || controller.owns(INVENTORY))) {
+            Set<ClusterId> ids = store.read(WorkloadInventory::applicationIds);
+            keys = ids.stream()
+                    .<Key>flatMap(id -> Stream.of(INVENTORY, new ApplicationKey(id)))
+                    .collect(Collectors.toSet());
+            keysListedAt = current;
+        }
+        return keys;
+    }
+
+    @Override
+    public Optional<String> leaseName(Key key) {
+        return Optional.of(NAME);
+    }
+
+    @Override
+    public Duration reconcile(Key key, ReconcileContext context) {
+        switch (key) {
+            case InventoryKey _ -> refreshInventory(context);
+            case ApplicationKey(ClusterId id) -> reconcileApplication(id, context);
+        }
+        return interval;
+    }
+
+    @Override
+    public void release(Key key) {
+        switch (key) {
+            case ApplicationKey(ClusterId id) -> applications.remove(id);
+            case InventoryKey _ -> {
+                // Observations would be stale by the time this replica needs them again.
+                loaded = null;
+                hosts.submit(List.of());
+                kubernetes.submit(List.of(), () -> false);
+                gateways.poll(List.of());
+            }
+        }
+    }
+
+    /** Returns the inventory unless another replica can have held the lease since it was read. */
+    private Optional<Loaded> cachedInventory(ReconcileContext context) {
+        return Optional.ofNullable(loaded)
+                .filter(last -> last.fencingToken() == context.lease().fencingToken());
+    }
+
+    private WorkloadInventory refreshInventory(ReconcileContext context) {
+        long current = changes.get();
+        Optional<Loaded> before = cachedInventory(context);
+        WorkloadInventory inventory = before.filter(last -> last.changes() == current)
+                .map(Loaded::inventory)
+                .orElseGet(() -> reload(before.map(Loaded::inventory)));
+        loaded = new Loaded(inventory, current, context.lease().fencingToken());
+        hosts.submit(inventory.workloads().isEmpty() ? List.of() : inventory.hosts());
+        kubernetes.submit(inventory.pods(), () -> controller.holdsLease(INVENTORY));
+        gateways.poll(inventory.workloads().values().stream()
+                .map(WorkloadInventory.Workload::snapshot)
+                .filter(WorkloadReconciler::needsGatewayTraffic)
+                .map(WorkloadSnapshot::cluster)
+                .toList());
+        return inventory;
+    }
+
+    private WorkloadInventory reload(Optional<WorkloadInventory> before) {
+        WorkloadInventory inventory =
+                store.read(view -> before.filter(last -> last.revision().equals(view.revision())
+                                && last.failures().isEmpty())
+                        .orElseGet(() -> WorkloadInventory.of(view)));
+        inventory.workloads().keySet().forEach(id -> controller.wake(new ApplicationKey(id)));
+        return inventory;
+    }
+
+    private void reconcileApplication(ClusterId id, ReconcileContext context) {
+        WorkloadInventory inventory =
+                cachedInventory(context).map(Loaded::inventory).orElseGet(() -> refreshInventory(context));
+        RuntimeException failure = inventory.failures().get(id);
+        if (failure != null) {
+            changes.incrementAndGet();
+            throw new IllegalStateException("cannot load application " + id, failure);
+        }
+        WorkloadInventory.Workload workload = inventory.workloads().get(id);
+        if (workload == null) {
+            return;
+        }
+        ApplicationState state = applications.computeIfAbsent(id, _ -> new ApplicationState());
+        WorkloadSnapshot snapshot =
+                workload.snapshot().withObservation(context.now(), observe(workload.snapshot(), state.canaryMetrics));
+        WorkloadDecider.Decision expected = decide(snapshot);
+        warnIfUnschedulable(id, expected, state);
+        if (expected.hasChanges()) {
+            commit(snapshot, context);
+        }
+        state.autoscaler.scale(workload, inventory.shifts(), snapshot.observed().pods(), context);
+    }
+
+    /** Returns whether instances are draining or a release is being evaluated on its responses. */
+    private static boolean needsGatewayTraffic(WorkloadSnapshot snapshot) {
+        return snapshot.instances().stream().anyMatch(instance -> instance.state() == Instance.State.DRAINING)
+                || snapshot.deployedApplication()
+                        .filter(deployed -> !deployed.newest().state().isFinal())
+                        .isPresent();
+    }
+
+    private WorkloadSnapshot.ObservedWorkload observe(WorkloadSnapshot snapshot, CanaryMetrics canaryMetrics) {
+        Set<NodeId> draining = snapshot.instances().stream()
+                .filter(instance -> instance.state() == Instance.State.DRAINING)
+                .map(Instance::node)
+                .collect(Collectors.toSet());
+        return new WorkloadSnapshot.ObservedWorkload(
+                hosts.lostHosts(),
+                gateways.drainedNodes(snapshot.cluster(), draining),
+                hosts.stoppedInstances(),
+                snapshot.deployedApplication()
+                        .map(deployed -> canaryMetrics.statsSinceStepStart(
+                                deployed.newest(), nodes(snapshot), gateways.trafficByGateway(snapshot.cluster())))
+                        .orElse(Map.of()),
+                kubernetes.observedPods(snapshot.cluster()));
+    }
+
+    private static List<Node> nodes(WorkloadSnapshot snapshot) {
+        return snapshot.clusterSnapshot()
+                .map(ClusterState.ClusterSnapshot::nodes)
+                .orElse(List.of());
+    }
+
+    /** Decides again within the transaction, because the state can have changed since it was read. */
+    private void commit(WorkloadSnapshot snapshot, ReconcileContext context) {
+        // The next refresh must not depend on the state replica to notice this change.
+        changes.incrementAndGet();
+        Optional<String> event = context.changeStore(change -> {
+            WorkloadSnapshot newest = WorkloadSnapshot.of(change, snapshot.cluster(), snapshot.observed());
+            WorkloadDecider.Decision decision = decide(newest);
+            return decision.hasChanges()
+                    ? Optional.of(new WorkloadRecorder(newest, decision).record(change))
+                    : Optional.empty();
+        });
+        event.ifPresent(log::info);
+    }
+
+    private WorkloadDecider.Decision decide(WorkloadSnapshot snapshot) {
+        return WorkloadDecider.decide(
+                snapshot, release -> new NodeId(snapshot.cluster() + "-" + release + "-" + suffixes.get()));
+    }
+
+    /** Warns whenever the count changes. An operator must add hosts or free capacity. */
+    private static void warnIfUnschedulable(
+            ClusterId cluster, WorkloadDecider.Decision decision, ApplicationState state) {
+        int missing = decision.unschedulable().values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+        int before = state.unschedulable;
+        state.unschedulable = missing;
+        if (missing > 0 && before != missing) {
+            log.warn(
+                    "{} instances of application {} are unschedulable because no host has capacity: {}",
+                    missing,
+                    cluster,
+                    decision.unschedulable());
+        }
+    }
+}

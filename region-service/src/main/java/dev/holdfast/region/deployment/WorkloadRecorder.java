@@ -1,0 +1,145 @@
+package dev.holdfast.region.deployment;
+
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.region.deployment.decision.WorkloadDecider;
+import dev.holdfast.region.deployment.decision.WorkloadSnapshot;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Persists one workload decision and records a journal event that describes it. */
+final class WorkloadRecorder {
+
+    private static final String ACTOR = "region-service";
+
+    private final WorkloadSnapshot snapshot;
+    private final WorkloadDecider.Decision decision;
+
+    WorkloadRecorder(WorkloadSnapshot snapshot, WorkloadDecider.Decision decision) {
+        this.snapshot = snapshot;
+        this.decision = decision;
+    }
+
+    /** Stores the decision and returns the message of the event. */
+    String record(StateChange change) {
+        JournalEntry entry = JournalEntry.of(eventType(), ACTOR, eventMessage()).with(eventDetails());
+        change.record(snapshot.clusterSnapshot().isPresent() ? entry.about(snapshot.cluster()) : entry);
+        decision.deletedInstances().forEach(node -> change.delete(RegionResources.INSTANCE, node));
+        change.deleteNodes(decision.removedNodes());
+        change.putNodes(decision.nodes());
+        Workloads.putInstances(change, decision.instances());
+        decision.deletedPods()
+                .forEach(pods ->
+                        change.delete(RegionResources.POD_SET, pods.application(), pods.region(), pods.release()));
+        decision.pods().forEach(pods -> change.put(RegionResources.POD_SET, pods));
+        decision.deployment().ifPresent(deployment -> change.put(RegionResources.DEPLOYMENT, deployment));
+        return entry.message();
+    }
+
+    private EventType eventType() {
+        return decision.deployment()
+                .map(next -> next.state()
+                                == previousDeployment().map(Deployment::state).orElse(next.state())
+                        ? EventType.DEPLOYMENT_CHANGED
+                        : eventType(next.state()))
+                .orElse(EventType.INSTANCES_CHANGED);
+    }
+
+    private static EventType eventType(DeploymentState entered) {
+        return switch (entered) {
+            case SUCCEEDED -> EventType.DEPLOYMENT_SUCCEEDED;
+            case FAILED -> EventType.DEPLOYMENT_FAILED;
+            case ABORTED -> EventType.DEPLOYMENT_ABORTED;
+            case RUNNING, PAUSED, HALTED, ROLLING_BACK -> EventType.DEPLOYMENT_CHANGED;
+        };
+    }
+
+    private Optional<Deployment> previousDeployment() {
+        return snapshot.deployedApplication().map(WorkloadSnapshot.DeployedApplication::newest);
+    }
+
+    private String eventMessage() {
+        List<String> parts = new ArrayList<>();
+        decision.deployment().ifPresent(next -> {
+            Deployment previous = previousDeployment().orElse(next);
+            if (next.state() != previous.state()) {
+                parts.add("state changed to " + next.state()
+                        + next.outcome().map(reason -> " (" + reason + ")").orElse(""));
+            }
+            new TreeMap<>(next.regions()).forEach((region, rollout) -> {
+                if (!rollout.equals(previous.regions().get(region))) {
+                    parts.add(region + " " + describe(rollout));
+                }
+            });
+        });
+        describeInstances(Instance.State.RUNNING, "are starting", parts);
+        describeInstances(Instance.State.DRAINING, "are draining", parts);
+        describeInstances(Instance.State.STOPPING, "are stopping", parts);
+        if (!decision.deletedInstances().isEmpty()) {
+            parts.add(decision.deletedInstances().size() + " instances have stopped");
+        }
+        decision.pods()
+                .forEach(pods -> parts.add(
+                        "set " + pods.name() + " to " + pods.replicas() + " pods in region " + pods.region()));
+        decision.deletedPods()
+                .forEach(pods -> parts.add("removed the pods of " + pods.name() + " from region " + pods.region()));
+        if (parts.isEmpty()) {
+            parts.add("updated traffic weights");
+        }
+        String subject = previousDeployment()
+                .map(deployment -> deployment.id().toString())
+                .orElseGet(() -> snapshot.cluster().toString());
+        return subject + ": " + String.join(", ", parts);
+    }
+
+    private static String describe(Rollout rollout) {
+        String ready = rollout.ready() + " ready";
+        return switch (rollout.phase()) {
+            case WAITING -> "is waiting";
+            case DEPLOYING ->
+                "is deploying, " + ready + (rollout.share() > 0 ? ", " + rollout.share() + "% of the traffic" : "");
+            case AWAITING_SCALE_DOWN -> "runs the new release and retains the previous one until scale-down";
+            case DONE -> "runs the new release";
+            case ROLLING_BACK ->
+                "is rolling back"
+                        + rollout.failure().map(reason -> ": " + reason).orElse("");
+            case ROLLED_BACK -> "has rolled back";
+        };
+    }
+
+    private void describeInstances(Instance.State state, String verb, List<String> parts) {
+        long count = decision.instances().stream()
+                .filter(instance -> instance.state() == state)
+                .count();
+        if (count > 0) {
+            parts.add(count + " instances " + verb);
+        }
+    }
+
+    private Map<String, Object> eventDetails() {
+        Map<String, Object> details = new HashMap<>();
+        previousDeployment()
+                .ifPresent(
+                        deployment -> details.put("deployment", deployment.id().value()));
+        Map<RegionId, Rollout> regions =
+                decision.deployment().map(Deployment::regions).orElse(Map.of());
+        regions.forEach((region, rollout) -> details.put("region." + region, rollout.phase() + " " + rollout.step()));
+        decision.instances()
+                .forEach(instance -> details.put(
+                        "instance." + instance.node(),
+                        instance.state() + " on " + instance.host() + ":" + instance.port()));
+        return details;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.holdfast.region.deployment.api;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.model.topology.Cluster;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.DocumentDiff;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.request.DocumentProcessor;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/** Reads and modifies applications within a store transaction. */
+@Component
+final class ApplicationService {
+
+    private final DocumentProcessor documentProcessor;
+
+    ApplicationService(DocumentProcessor documentProcessor) {
+        this.documentProcessor = documentProcessor;
+    }
+
+    static Application require(StateView view, ClusterId id) {
+        return view.resource(RegionResources.APPLICATION, id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.APPLICATION_NOT_FOUND,
+                        "Application " + id + " does not exist; GET /api/v1/applications lists all applications."));
+    }
+
+    static ApplicationView toView(StateView view, Application application) {
+        return new ApplicationView(
+                application.cluster(),
+                application.settings(),
+                Workloads.latestDeployment(view, application.cluster()).map(Deployment::id),
+                Workloads.instancesOf(view, application.cluster()),
+                Workloads.podSetsOf(view, application.cluster()),
+                application.version());
+    }
+
+    ResponseEntity<?> declare(
+            StateChange change, Preconditions preconditions, ClusterId id, ApplicationSettings declared) {
+        Optional<Application> existing = change.resource(RegionResources.APPLICATION, id);
+        preconditions.require("application " + id, existing.map(Application::version));
+        Violations violations = documentProcessor.validate(declared);
+        violations.throwIfAny();
+        Cluster cluster = change.cluster(id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.CLUSTER_NOT_FOUND,
+                        "An application requires a cluster with the same ID; declare cluster " + id
+                                + " first, with routes and a health check but without nodes."));
+        ApplicationValidator.check(
+                id,
+                declared,
+                cluster.settings(),
+                change.regions().stream().map(Region::id).toList(),
+                violations);
+        violations.throwIfAny();
+        Application desired =
+                new Application(id, declared, existing.map(Application::version).orElse(Revision.NONE));
+        Application stored =
+                existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired));
+        return ResourceResponses.createdOrUpdated(existing, toView(change, stored), stored.version());
+    }
+
+    private Application saveAndJournal(StateChange change, Optional<Application> before, Application after) {
+        Map<String, Object> changes = DocumentDiff.between(
+                before.map(Application::settings)
+                        .map(documentProcessor::toFieldMap)
+                        .orElse(Map.of()),
+                documentProcessor.toFieldMap(after.settings()));
+        String message = before.isEmpty()
+                ? "Application " + after.cluster() + " was created"
+                : "Application " + after.cluster() + " was updated: " + DocumentDiff.describe(changes);
+        change.record(
+                JournalEntry.of(EventType.APPLICATION_DECLARED, Caller.current().name(), message)
+                        .about(after.cluster())
+                        .with(changes));
+        return change.put(RegionResources.APPLICATION, after);
+    }
+
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, ClusterId id) {
+        Application application = require(change, id);
+        preconditions.require("application " + id, Optional.of(application.version()));
+        int instances = Workloads.instancesOf(change, id).size();
+        change.record(JournalEntry.of(
+                        EventType.APPLICATION_DELETED,
+                        Caller.current().name(),
+                        "Application " + id + " was deleted; stopping its " + instances + " instances")
+                .about(id));
+        change.delete(RegionResources.APPLICATION, id);
+        return ResourceResponses.noContent();
+    }
+}

@@ -1,0 +1,136 @@
+package dev.holdfast.region.deployment.api;
+
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
+
+import dev.holdfast.api.Page;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.RegionResources;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves {@code /api/v1/applications}. */
+@RestController
+@RequestMapping("/api/v1/applications")
+@Tag(name = "Applications")
+class ApplicationsController {
+
+    private final ClusterStateStore store;
+    private final WriteExecutor writeExecutor;
+    private final ApplicationService applicationService;
+    private final InstanceOutputReader output;
+
+    ApplicationsController(
+            ClusterStateStore store,
+            WriteExecutor writeExecutor,
+            ApplicationService applicationService,
+            InstanceOutputReader output) {
+        this.store = store;
+        this.writeExecutor = writeExecutor;
+        this.applicationService = applicationService;
+        this.output = output;
+    }
+
+    @GetMapping
+    @Operation(operationId = "listApplications", summary = "List applications", description = "Sorted by ID.")
+    Page<ApplicationView> list(
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            @RequestParam Optional<ClusterId> after) {
+        return store.read(view -> {
+            Page<Application> page = Pagination.page(
+                    view.resources(RegionResources.APPLICATION),
+                    application -> application.cluster().value(),
+                    after.map(ClusterId::value),
+                    limit);
+            return new Page<>(
+                    page.items().stream()
+                            .map(application -> ApplicationService.toView(view, application))
+                            .toList(),
+                    page.next());
+        });
+    }
+
+    @GetMapping("/{id}")
+    @Operation(operationId = "getApplication", summary = "Get an application")
+    ApplicationView get(@PathVariable ClusterId id, HttpServletResponse response) {
+        ApplicationView application =
+                store.read(view -> ApplicationService.toView(view, ApplicationService.require(view, id)));
+        return ResourceResponses.withEtag(response, application.version(), application);
+    }
+
+    @GetMapping("/{id}/instances/{instance}/output")
+    @Operation(
+            operationId = "getInstanceOutput",
+            summary = "Get instance output",
+            description = "Returns the last lines of output, oldest first.")
+    List<String> output(
+            @PathVariable ClusterId id,
+            @PathVariable NodeId instance,
+            @RequestParam(defaultValue = "100") @Min(1) @Max(1000) int lines) {
+        return output.tail(id, instance, lines);
+    }
+
+    @PutMapping(
+            path = "/{id}",
+            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
+            produces = JSON)
+    @Operation(operationId = "putApplication", summary = "Create or replace an application", description = """
+            Requires a cluster with the same ID, which defines routes and health checks. Instance counts apply \
+            immediately; other changes apply with the next deployment.""")
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            required = true,
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationSettings.class)))
+    @ApiResponse(
+            responseCode = "200",
+            description = "The updated application",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
+    @ApiResponse(
+            responseCode = "201",
+            description = "The new application",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = ApplicationView.class)))
+    ResponseEntity<?> declare(
+            @PathVariable ClusterId id, @RequestBody ApplicationSettings declaration, WriteRequest request) {
+        return writeExecutor.execute(
+                request,
+                Optional.of(declaration),
+                change -> applicationService.declare(change, request.preconditions(), id, declaration));
+    }
+
+    @DeleteMapping("/{id}")
+    @Operation(
+            operationId = "deleteApplication",
+            summary = "Delete an application",
+            description = "Stops its instances. The cluster is not deleted.")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
+    ResponseEntity<?> delete(@PathVariable ClusterId id, WriteRequest request) {
+        return writeExecutor.execute(
+                request, Optional.empty(), change -> applicationService.delete(change, request.preconditions(), id));
+    }
+}

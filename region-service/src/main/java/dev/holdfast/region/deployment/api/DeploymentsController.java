@@ -1,0 +1,161 @@
+package dev.holdfast.region.deployment.api;
+
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
+
+import dev.holdfast.api.Page;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.deployment.decision.DeploymentAction;
+import dev.holdfast.region.deployment.model.DeploymentId;
+import dev.holdfast.region.request.DeploymentActionRequest;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves {@code /api/v1/deployments}. */
+@RestController
+@RequestMapping("/api/v1/deployments")
+@Tag(name = "Deployments")
+class DeploymentsController {
+
+    private final ClusterStateStore store;
+    private final WriteExecutor writeExecutor;
+    private final DeploymentService deploymentService;
+
+    DeploymentsController(ClusterStateStore store, WriteExecutor writeExecutor, DeploymentService deploymentService) {
+        this.store = store;
+        this.writeExecutor = writeExecutor;
+        this.deploymentService = deploymentService;
+    }
+
+    @GetMapping
+    @Operation(operationId = "listDeployments", summary = "List deployments", description = """
+            With `application`, returns its deployments, newest first. Otherwise returns the latest deployment of \
+            each application.""")
+    Page<DeploymentView> list(
+            @RequestParam Optional<ClusterId> application,
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            @RequestParam Optional<DeploymentId> after) {
+        if (application.isEmpty()) {
+            return Pagination.page(
+                    store.<List<DeploymentView>>read(DeploymentService::latestPerApplication),
+                    deployment -> deployment.id().value(),
+                    after.map(DeploymentId::value),
+                    limit);
+        }
+        List<DeploymentView> found =
+                store.read(view -> DeploymentService.listFor(view, application.get(), after, limit + 1));
+        return found.size() <= limit
+                ? new Page<>(found, Optional.empty())
+                : new Page<>(
+                        found.subList(0, limit),
+                        Optional.of(found.get(limit - 1).id().value()));
+    }
+
+    @GetMapping("/{id}")
+    @Operation(operationId = "getDeployment", summary = "Get a deployment")
+    DeploymentView get(@PathVariable DeploymentId id, HttpServletResponse response) {
+        DeploymentView deployment = store.read(view -> DeploymentView.of(DeploymentService.require(view, id)));
+        return ResourceResponses.withEtag(response, deployment.version(), deployment);
+    }
+
+    @PostMapping(
+            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
+            produces = JSON)
+    @Operation(operationId = "startDeployment", summary = "Start a deployment", description = """
+            Deploys a release to all regions of the application. Only one deployment per application runs at a \
+            time.""")
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            required = true,
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentRequest.class)))
+    @ApiResponse(
+            responseCode = "202",
+            description = "Started",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = DeploymentView.class)))
+    ResponseEntity<?> start(@RequestBody DeploymentRequest body, WriteRequest request) {
+        return writeExecutor.execute(request, Optional.of(body), change -> deploymentService.start(change, body));
+    }
+
+    @PostMapping(path = "/{id}/pause", consumes = JSON, produces = JSON)
+    @Operation(operationId = "pauseDeployment", summary = "Pause a deployment")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Paused",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
+    ResponseEntity<?> pause(
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.PAUSE, body, request);
+    }
+
+    @PostMapping(path = "/{id}/resume", consumes = JSON, produces = JSON)
+    @Operation(
+            operationId = "resumeDeployment",
+            summary = "Resume a deployment",
+            description = "Continues a paused or halted deployment. A failed region stays on its previous release.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Resumed",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
+    ResponseEntity<?> resume(
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.RESUME, body, request);
+    }
+
+    @PostMapping(path = "/{id}/promote", consumes = JSON, produces = JSON)
+    @Operation(
+            operationId = "promoteDeployment",
+            summary = "Promote a deployment",
+            description = "Ends the current hold or scale-down delay and grants any pending approval.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Promoted; the next step starts when its instances are ready",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
+    ResponseEntity<?> promote(
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.PROMOTE, body, request);
+    }
+
+    @PostMapping(path = "/{id}/abort", consumes = JSON, produces = JSON)
+    @Operation(
+            operationId = "abortDeployment",
+            summary = "Abort a deployment",
+            description = "Rolls back every region, immediately where the old instances are still running.")
+    @ApiResponse(
+            responseCode = "202",
+            description = "Accepted",
+            content = @Content(schema = @Schema(implementation = DeploymentView.class)))
+    ResponseEntity<?> abort(
+            @PathVariable DeploymentId id, @RequestBody DeploymentActionRequest body, WriteRequest request) {
+        return applyAction(id, DeploymentAction.ABORT, body, request);
+    }
+
+    private ResponseEntity<?> applyAction(
+            DeploymentId id, DeploymentAction action, DeploymentActionRequest body, WriteRequest request) {
+        return writeExecutor.execute(
+                request,
+                Optional.of(body),
+                change -> deploymentService.applyAction(change, request.preconditions(), id, action, body));
+    }
+}

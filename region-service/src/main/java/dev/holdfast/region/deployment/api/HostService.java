@@ -1,0 +1,154 @@
+package dev.holdfast.region.deployment.api;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.store.StateChange;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.web.Caller;
+import dev.holdfast.platform.web.Preconditions;
+import dev.holdfast.region.declaration.DocumentDiff;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.request.DocumentProcessor;
+import dev.holdfast.region.request.ResourceResponses;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/** Reads and modifies hosts within a store transaction. */
+@Component
+final class HostService {
+
+    private final DocumentProcessor documentProcessor;
+
+    HostService(DocumentProcessor documentProcessor) {
+        this.documentProcessor = documentProcessor;
+    }
+
+    static List<HostView> listViews(StateView view) {
+        List<Instance> instances = view.resources(RegionResources.INSTANCE);
+        return view.resources(RegionResources.HOST).stream()
+                .map(host -> HostView.of(host, instancesOn(host.id(), instances).size()))
+                .toList();
+    }
+
+    static HostView readView(StateView view, HostId id) {
+        return HostView.of(
+                require(view, id),
+                instancesOn(id, view.resources(RegionResources.INSTANCE)).size());
+    }
+
+    private static Host require(StateView view, HostId id) {
+        return view.resource(RegionResources.HOST, id)
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.HOST_NOT_FOUND,
+                        "Host " + id + " does not exist; GET /api/v1/hosts lists all hosts."));
+    }
+
+    ResponseEntity<?> declare(StateChange change, Preconditions preconditions, HostId id, HostDeclaration declared) {
+        Optional<Host> existing = change.resource(RegionResources.HOST, id);
+        preconditions.require("host " + id, existing.map(Host::version));
+        Violations violations = documentProcessor.validate(declared);
+        violations.throwIfAny();
+        List<Instance> instances = instancesOn(id, change.resources(RegionResources.INSTANCE));
+        HostValidator.check(id, declared, change.region(declared.region()), existing, instances, violations);
+        violations.throwIfAny();
+        Host desired = new Host(
+                id,
+                declared.region(),
+                declared.zone(),
+                declared.agent(),
+                declared.address().orElse(declared.agent().host()),
+                declared.firstPort(),
+                declared.capacity(),
+                existing.map(Host::version).orElse(Revision.NONE));
+        Host stored = existing.filter(desired::equals).orElseGet(() -> saveAndJournal(change, existing, desired));
+        return ResourceResponses.createdOrUpdated(existing, HostView.of(stored, instances.size()), stored.version());
+    }
+
+    private Host saveAndJournal(StateChange change, Optional<Host> before, Host after) {
+        Map<String, Object> changes = DocumentDiff.between(
+                before.map(HostDeclaration::of)
+                        .map(documentProcessor::toFieldMap)
+                        .orElse(Map.of()),
+                documentProcessor.toFieldMap(HostDeclaration.of(after)));
+        String message = before.isEmpty()
+                ? "Host " + after.id() + " was created"
+                : "Host " + after.id() + " was updated: " + DocumentDiff.describe(changes);
+        change.record(JournalEntry.of(EventType.HOST_DECLARED, Caller.current().name(), message)
+                .about(after.region())
+                .with(changes));
+        return change.put(RegionResources.HOST, after);
+    }
+
+    /**
+     * Deletes a host.
+     *
+     * @param forceReason the reason for not waiting until the agent confirms that its instances have stopped; present only if
+     *     the caller is authorized to force this
+     */
+    ResponseEntity<?> delete(StateChange change, Preconditions preconditions, HostId id, Optional<String> forceReason) {
+        Host host = require(change, id);
+        preconditions.require("host " + id, Optional.of(host.version()));
+        List<Instance> instances = instancesOn(id, change.resources(RegionResources.INSTANCE));
+        long serving = instances.stream()
+                .filter(instance -> forceReason.isPresent()
+                        ? change.health(instance.node())
+                                .filter(NodeHealth::routable)
+                                .isPresent()
+                        : instance.state() != Instance.State.STOPPING)
+                .count();
+        if (serving > 0) {
+            throw new ProblemException(
+                    ProblemCode.HOST_IN_USE,
+                    "Host " + id + " still runs " + serving
+                            + " instances; set its capacity to 0 and redeploy them first.");
+        }
+        if (!instances.isEmpty() && forceReason.isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.HOST_IN_USE,
+                    "Host " + id + " has not yet confirmed that " + instances.size()
+                            + " instances have stopped; if it is permanently lost, have an "
+                            + "administrator retry with force=true and a reason.");
+        }
+        instances.stream()
+                .map(Instance::application)
+                .distinct()
+                .forEach(application -> change.record(JournalEntry.of(
+                                EventType.INSTANCES_CHANGED,
+                                Caller.current().name(),
+                                "Removed the instances of application " + application + " on deleted host " + id)
+                        .about(application)));
+        change.record(JournalEntry.of(
+                        EventType.HOST_DELETED,
+                        Caller.current().name(),
+                        "Host " + id + " was deleted"
+                                + forceReason.map(why -> ": " + why).orElse(""))
+                .about(host.region())
+                .with(Map.of(
+                        "removedInstances",
+                        instances.stream()
+                                .map(instance -> instance.node().value())
+                                .toList())));
+        change.deleteNodes(instances.stream().map(Instance::node).toList());
+        instances.forEach(instance -> change.delete(RegionResources.INSTANCE, instance.node()));
+        Workloads.deleteHost(change, id);
+        return ResourceResponses.noContent();
+    }
+
+    private static List<Instance> instancesOn(HostId host, List<Instance> instances) {
+        return instances.stream()
+                .filter(instance -> instance.host().equals(host))
+                .toList();
+    }
+}

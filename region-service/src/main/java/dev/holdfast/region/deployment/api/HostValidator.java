@@ -1,0 +1,61 @@
+package dev.holdfast.region.deployment.api;
+
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.region.declaration.Violations;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import java.util.List;
+import java.util.Optional;
+
+/** Validates a host declaration beyond its field-level constraints. */
+public final class HostValidator {
+
+    private static final int MAX_PORT = 65_535;
+
+    private HostValidator() {}
+
+    /**
+     * Validates a host declaration.
+     *
+     * @param region the region that the declaration references, if it exists
+     * @param existing the stored host, if any
+     * @param instances the instances on the host
+     */
+    public static void check(
+            HostId id,
+            HostDeclaration declared,
+            Optional<Region> region,
+            Optional<Host> existing,
+            List<Instance> instances,
+            Violations violations) {
+        declared.id()
+                .filter(given -> !given.equals(id))
+                .ifPresent(given ->
+                        violations.add("id", "must match the ID in the request path, " + id + " (got " + given + ")"));
+        if (region.isEmpty()) {
+            violations.add("region", "region " + declared.region() + " is not declared");
+        } else if (!region.get().zones().contains(declared.zone())) {
+            violations.add("zone", "region " + declared.region() + " has no zone " + declared.zone());
+        }
+        if (declared.firstPort() + declared.capacity() - 1 > MAX_PORT) {
+            violations.add(
+                    "capacity",
+                    "exceeds the number of ports available from firstPort " + declared.firstPort() + " (got "
+                            + declared.capacity() + ")");
+        }
+        existing.filter(host -> !instances.isEmpty() && hasMoved(host, declared))
+                .ifPresent(host -> violations.addConflict(
+                        ProblemCode.HOST_IN_USE,
+                        "address",
+                        "the address and region cannot change while the host runs " + instances.size()
+                                + " instances; set its capacity to 0 and redeploy them first"));
+    }
+
+    private static boolean hasMoved(Host host, HostDeclaration declared) {
+        return !host.region().equals(declared.region())
+                || !host.address()
+                        .equals(declared.address().orElse(declared.agent().host()));
+    }
+}

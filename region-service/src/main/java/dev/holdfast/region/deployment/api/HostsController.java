@@ -1,0 +1,114 @@
+package dev.holdfast.region.deployment.api;
+
+import static dev.holdfast.region.request.DocumentMediaTypes.JSON;
+import static dev.holdfast.region.request.DocumentMediaTypes.TEXT_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.X_YAML;
+import static dev.holdfast.region.request.DocumentMediaTypes.YAML;
+
+import dev.holdfast.api.Page;
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.web.SafetyOverride;
+import dev.holdfast.platform.web.WriteRequest;
+import dev.holdfast.platform.write.WriteExecutor;
+import dev.holdfast.region.request.Pagination;
+import dev.holdfast.region.request.ResourceResponses;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves {@code /api/v1/hosts}. */
+@RestController
+@RequestMapping("/api/v1/hosts")
+@Tag(name = "Hosts")
+class HostsController {
+
+    private final ClusterStateStore store;
+    private final WriteExecutor writeExecutor;
+    private final HostService hostService;
+
+    HostsController(ClusterStateStore store, WriteExecutor writeExecutor, HostService hostService) {
+        this.store = store;
+        this.writeExecutor = writeExecutor;
+        this.hostService = hostService;
+    }
+
+    @GetMapping
+    @Operation(operationId = "listHosts", summary = "List hosts", description = "Sorted by ID.")
+    Page<HostView> list(
+            @RequestParam(defaultValue = "" + Page.DEFAULT_LIMIT) @Min(1) @Max(Page.MAX_LIMIT) int limit,
+            @RequestParam Optional<HostId> after) {
+        return Pagination.page(
+                store.read(HostService::listViews), host -> host.id().value(), after.map(HostId::value), limit);
+    }
+
+    @GetMapping("/{id}")
+    @Operation(operationId = "getHost", summary = "Get a host")
+    HostView get(@PathVariable HostId id, HttpServletResponse response) {
+        HostView host = store.read(view -> HostService.readView(view, id));
+        return ResourceResponses.withEtag(response, host.version(), host);
+    }
+
+    @PutMapping(
+            path = "/{id}",
+            consumes = {JSON, YAML, X_YAML, TEXT_YAML},
+            produces = JSON)
+    @Operation(
+            operationId = "putHost",
+            summary = "Create or replace a host",
+            description = "To empty a host, set its capacity to 0 and deploy its applications again.")
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            required = true,
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostDeclaration.class)))
+    @ApiResponse(
+            responseCode = "200",
+            description = "The updated host",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
+    @ApiResponse(
+            responseCode = "201",
+            description = "The new host",
+            content = @Content(mediaType = JSON, schema = @Schema(implementation = HostView.class)))
+    ResponseEntity<?> declare(@PathVariable HostId id, @RequestBody HostDeclaration declaration, WriteRequest request) {
+        return writeExecutor.execute(
+                request,
+                Optional.of(declaration),
+                change -> hostService.declare(change, request.preconditions(), id, declaration));
+    }
+
+    @DeleteMapping("/{id}")
+    @Operation(operationId = "deleteHost", summary = "Delete a host", description = """
+            Rejected until the host reports that its instances have stopped. Use `force` for a host that is \
+            permanently lost.""")
+    @ApiResponse(responseCode = "204", description = "Deleted", content = @Content)
+    ResponseEntity<?> delete(
+            @PathVariable HostId id,
+            @Parameter(description = "Deletes without waiting for the host. Requires the `admin` scope and a reason.")
+                    @RequestParam(defaultValue = "false")
+                    boolean force,
+            @Parameter(description = "Reason, required with `force`.") @RequestParam Optional<String> reason,
+            WriteRequest request) {
+        if (force) {
+            SafetyOverride.requireAllowed(reason);
+        }
+        return writeExecutor.execute(
+                request,
+                Optional.empty(),
+                change -> hostService.delete(change, request.preconditions(), id, reason.filter(_ -> force)));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.holdfast.region.deployment.api;
+
+import dev.holdfast.api.host.HostApi;
+import dev.holdfast.api.problem.ProblemCode;
+import dev.holdfast.api.problem.ProblemException;
+import dev.holdfast.client.CallFailures;
+import dev.holdfast.client.CallHeaders;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.platform.store.ClusterStateStore;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.deployment.host.HostAgentClients;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClientException;
+
+/** Fetches the output of instances from their host agents. */
+@Component
+final class InstanceOutputReader {
+
+    private final ClusterStateStore store;
+    private final HostAgentClients clients;
+
+    InstanceOutputReader(ClusterStateStore store, HostAgentClients clients) {
+        this.store = store;
+        this.clients = clients;
+    }
+
+    /** Returns the last lines of output, oldest first. */
+    List<String> tail(ClusterId application, NodeId instance, int lines) {
+        Host host = store.read(view -> findHost(view, application, instance));
+        try {
+            return CallHeaders.with(
+                    Map.of(HostApi.HOST_HEADER, host.id().value()),
+                    () -> clients.clientFor(host.agent()).output(instance, lines));
+        } catch (RestClientException e) {
+            throw new ProblemException(
+                    ProblemCode.SERVICE_UNAVAILABLE,
+                    "Failed to fetch the instance output from host " + host.id() + ": " + CallFailures.describe(e));
+        }
+    }
+
+    private static Host findHost(StateView view, ClusterId application, NodeId instance) {
+        return Workloads.instancesOf(view, application).stream()
+                .filter(own -> own.node().equals(instance))
+                .map(Instance::host)
+                .flatMap(host -> view.resource(RegionResources.HOST, host).stream())
+                .findFirst()
+                .orElseThrow(() -> new ProblemException(
+                        ProblemCode.NODE_NOT_FOUND,
+                        ("No host runs instance %s of application %s; GET "
+                                        + "/api/v1/applications/%s lists its instances. For pods, use kubectl "
+                                        + "logs.")
+                                .formatted(instance, application, application)));
+    }
+}

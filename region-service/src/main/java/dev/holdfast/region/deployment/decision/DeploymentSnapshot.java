@@ -1,0 +1,35 @@
+package dev.holdfast.region.deployment.decision;
+
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.region.deployment.model.Deployment;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * All inputs to a deployment decision.
+ *
+ * @param now the current time on the store clock
+ * @param regions the target regions
+ */
+public record DeploymentSnapshot(Instant now, Deployment deployment, Map<RegionId, RegionState> regions) {
+
+    /**
+     * The state of one target region.
+     *
+     * @param nodes the desired number of serving instances
+     * @param replicas all instances that are meant to be running
+     * @param releaseStats request statistics by release since the current step started
+     */
+    public record RegionState(int nodes, List<Replica> replicas, Map<Long, ReleaseStats> releaseStats) {
+
+        public RegionState {
+            replicas = List.copyOf(replicas);
+            releaseStats = Map.copyOf(releaseStats);
+        }
+    }
+
+    public DeploymentSnapshot {
+        regions = Map.copyOf(regions);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.holdfast.region.deployment.decision;
+
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Assigns new instances to hosts sequentially, taking earlier assignments into account. */
+final class InstanceScheduler {
+
+    private final List<Host> hosts;
+    private final Map<HostId, ZoneId> zones;
+    private final List<PortAllocation> allocations = new ArrayList<>();
+
+    /** A host port that an instance uses. */
+    private record PortAllocation(HostId host, int port, ClusterId application) {}
+
+    /** The host and port chosen for an instance. */
+    record Assignment(Host host, int port) {}
+
+    /**
+     * Creates the scheduler.
+     *
+     * @param hosts the reachable hosts
+     * @param instances all instances, including those that are stopping
+     */
+    InstanceScheduler(Collection<Host> hosts, Collection<Instance> instances) {
+        this.hosts = hosts.stream().sorted(Comparator.comparing(Host::id)).toList();
+        this.zones = hosts.stream().collect(Collectors.toMap(Host::id, Host::zone));
+        instances.forEach(instance ->
+                allocations.add(new PortAllocation(instance.host(), instance.port(), instance.application())));
+    }
+
+    /**
+     * Allocates a port in the region. Prefers the zone with the fewest instances of the application, then the host with
+     * the fewest of them, then the least loaded host. Returns empty if no host has free capacity.
+     */
+    Optional<Assignment> assign(ClusterId application, RegionId region) {
+        Map<HostId, Long> perHost = countBy(allocations, PortAllocation::host);
+        List<PortAllocation> own = allocations.stream()
+                .filter(port -> port.application().equals(application))
+                .toList();
+        Map<HostId, Long> ownPerHost = countBy(own, PortAllocation::host);
+        Map<ZoneId, Long> ownPerZone = countBy(
+                own.stream().filter(port -> zones.containsKey(port.host())).toList(),
+                port -> Objects.requireNonNull(zones.get(port.host())));
+        return hosts.stream()
+                .filter(host -> host.region().equals(region) && perHost.getOrDefault(host.id(), 0L) < host.capacity())
+                .min(Comparator.comparing((Host host) -> ownPerZone.getOrDefault(host.zone(), 0L))
+                        .thenComparing(host -> ownPerHost.getOrDefault(host.id(), 0L))
+                        .thenComparing(host -> perHost.getOrDefault(host.id(), 0L)))
+                .map(host -> new Assignment(host, findFreePort(host)))
+                .map(assignment -> {
+                    allocations.add(new PortAllocation(assignment.host().id(), assignment.port(), application));
+                    return assignment;
+                });
+    }
+
+    private int findFreePort(Host host) {
+        Set<Integer> usedPorts = allocations.stream()
+                .filter(port -> port.host().equals(host.id()))
+                .map(PortAllocation::port)
+                .collect(Collectors.toSet());
+        // The host is below its capacity, so one of its ports is free.
+        return IntStream.iterate(host.firstPort(), port -> port + 1)
+                .filter(port -> !usedPorts.contains(port))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static <K> Map<K, Long> countBy(List<PortAllocation> ports, Function<PortAllocation, K> by) {
+        Map<K, Long> counts = new HashMap<>();
+        ports.forEach(port -> counts.merge(by.apply(port), 1L, Long::sum));
+        return counts;
+    }
+}

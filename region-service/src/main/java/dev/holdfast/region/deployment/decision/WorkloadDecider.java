@@ -1,0 +1,314 @@
+package dev.holdfast.region.deployment.decision;
+
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.FailoverTraits;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.model.topology.NodePhase;
+import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.deployment.model.Rollout;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Decides the lifecycle of the instances of an application and their nodes. Instances of new releases are created and
+ * given their traffic share; obsolete instances are drained, stopped and deleted.
+ */
+public final class WorkloadDecider {
+
+    private final WorkloadSnapshot snapshot;
+    private final Map<NodeId, Node> nodes;
+    private final List<Instance> changedInstances = new ArrayList<>();
+    private final List<NodeId> deletedInstances = new ArrayList<>();
+    private final Map<NodeId, Node> changedNodes = new TreeMap<>();
+    private final List<NodeId> removedNodes = new ArrayList<>();
+    private final Map<RegionId, Integer> unschedulable = new TreeMap<>();
+    private final PodSetPlanner pods;
+
+    private WorkloadDecider(WorkloadSnapshot snapshot) {
+        this.snapshot = snapshot;
+        this.nodes = snapshot.clusterSnapshot().stream()
+                .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream())
+                .collect(Collectors.toMap(Node::id, Function.identity()));
+        this.pods = new PodSetPlanner(snapshot, this::isReady);
+    }
+
+    /**
+     * The changes to store in one transaction.
+     *
+     * @param deployment the updated deployment, if it has changed
+     * @param instances new instances and those whose state has changed
+     * @param deletedInstances instances that have stopped
+     * @param nodes new nodes and those whose weight or admin state has changed
+     * @param removedNodes the nodes of instances that are being stopped
+     * @param pods new pod sets and those whose replica count has changed
+     * @param deletedPods pod sets that no longer exist in Kubernetes
+     * @param unschedulable the number of instances for which no host has capacity, by region
+     */
+    public record Decision(
+            Optional<Deployment> deployment,
+            List<Instance> instances,
+            List<NodeId> deletedInstances,
+            List<Node> nodes,
+            List<NodeId> removedNodes,
+            List<PodSet> pods,
+            List<PodSet> deletedPods,
+            Map<RegionId, Integer> unschedulable) {
+
+        /** Returns whether there is anything to store. */
+        public boolean hasChanges() {
+            return deployment.isPresent()
+                    || !instances.isEmpty()
+                    || !deletedInstances.isEmpty()
+                    || !nodes.isEmpty()
+                    || !removedNodes.isEmpty()
+                    || !pods.isEmpty()
+                    || !deletedPods.isEmpty();
+        }
+    }
+
+    /**
+     * Computes the next changes.
+     *
+     * @param idGenerator generates a unique ID for each new instance
+     */
+    public static Decision decide(WorkloadSnapshot snapshot, Function<Long, NodeId> idGenerator) {
+        return new WorkloadDecider(snapshot).decide(idGenerator);
+    }
+
+    private Decision decide(Function<Long, NodeId> idGenerator) {
+        Optional<Deployment> next = snapshot.deployedApplication()
+                .map(deployedApplication -> advanceDeployment(deployedApplication, idGenerator));
+        if (snapshot.deployedApplication().isEmpty()) {
+            // The application was deleted or has no deployment, so remove everything.
+            snapshot.instances().forEach(instance -> advanceInstance(instance, true));
+            pods.removeAll();
+        }
+        PodSetPlanner.Changes podChanges = pods.changes();
+        podChanges.nodes().forEach(this::setAdminState);
+        return new Decision(
+                next.filter(deployment -> !deployment.equals(
+                        snapshot.deployedApplication().orElseThrow().newest())),
+                changedInstances,
+                deletedInstances,
+                List.copyOf(changedNodes.values()),
+                removedNodes,
+                podChanges.put(),
+                podChanges.deleted(),
+                unschedulable);
+    }
+
+    private Deployment advanceDeployment(
+            WorkloadSnapshot.DeployedApplication deployedApplication, Function<Long, NodeId> idGenerator) {
+        Map<RegionId, DeploymentSnapshot.RegionState> regions = new HashMap<>();
+        Deployment deployment = withAllRegions(deployedApplication);
+        deployment
+                .regions()
+                .keySet()
+                .forEach(region -> regions.put(region, regionState(deployedApplication.application(), region)));
+        DeploymentDecider.Decision decision =
+                DeploymentDecider.decide(new DeploymentSnapshot(snapshot.now(), deployment, regions));
+        decision.weights().forEach(this::setWeight);
+        snapshot.instances()
+                .forEach(instance -> advanceInstance(instance, decision.remove().contains(instance.node())));
+        pods.removeReplicas(decision.remove());
+        createInstances(decision.create(), deployedApplication, idGenerator);
+        return decision.next();
+    }
+
+    /**
+     * A region that was added after the last deployment immediately receives the release that the other regions run.
+     */
+    private Deployment withAllRegions(WorkloadSnapshot.DeployedApplication deployedApplication) {
+        Map<RegionId, Rollout> rollouts =
+                new HashMap<>(deployedApplication.newest().regions());
+        if (deployedApplication.newest().state().isFinal()) {
+            deployedApplication
+                    .application()
+                    .settings()
+                    .regions()
+                    .keySet()
+                    .forEach(region ->
+                            rollouts.computeIfAbsent(region, _ -> rolloutForNewRegion(deployedApplication.newest())));
+        }
+        return deployedApplication.newest().with(rollouts);
+    }
+
+    /** After a rollback, the previous release is the one that is known to work. */
+    private Rollout rolloutForNewRegion(Deployment finished) {
+        Optional<Long> before = finished.regions().values().stream()
+                .filter(rollout -> rollout.phase() == Rollout.Phase.ROLLED_BACK)
+                .flatMap(rollout -> rollout.previousRelease().stream())
+                .max(Comparator.naturalOrder());
+        return Rollout.waiting(before, snapshot.now())
+                .transitionTo(
+                        finished.state() == DeploymentState.SUCCEEDED ? Rollout.Phase.DONE : Rollout.Phase.ROLLED_BACK,
+                        snapshot.now());
+    }
+
+    private DeploymentSnapshot.RegionState regionState(Application application, RegionId region) {
+        List<Replica> replicas = new ArrayList<>(pods.replicas(region));
+        snapshot.instances().stream()
+                .filter(instance -> instance.region().equals(region) && instance.state() == Instance.State.RUNNING)
+                .map(instance ->
+                        new Replica(instance.node(), instance.release(), replicaCondition(instance), instance.since()))
+                .forEach(replicas::add);
+        return new DeploymentSnapshot.RegionState(
+                pods.desiredReplicas(application, region),
+                replicas,
+                snapshot.observed().releaseStats().getOrDefault(region, Map.of()));
+    }
+
+    private Replica.Condition replicaCondition(Instance instance) {
+        if (isReady(instance.node())) {
+            // This applies even if the host agent is unreachable, because the verdict of the observers takes
+            // precedence.
+            return Replica.Condition.READY;
+        }
+        boolean lost = !nodes.containsKey(instance.node())
+                || snapshot.observed().lostHosts().contains(instance.host())
+                || snapshot.observed().stoppedInstances().contains(instance.node());
+        return lost ? Replica.Condition.LOST : Replica.Condition.UNREADY;
+    }
+
+    private boolean isReady(NodeId id) {
+        Node node = nodes.get(id);
+        if (node == null || node.adminState() != AdminState.ENABLED) {
+            return false;
+        }
+        ClusterState.ClusterSnapshot clusterSnapshot =
+                snapshot.clusterSnapshot().orElseThrow();
+        Optional<NodeHealth> health = clusterSnapshot.healthOf(id);
+        return node.phase(clusterSnapshot.cluster().settings(), health) == NodePhase.SERVING
+                && health.filter(NodeHealth::routable).isPresent();
+    }
+
+    private void setWeight(NodeId id, int weight) {
+        Node node = nodes.get(id);
+        if (node != null && node.weight() != weight) {
+            changedNodes.put(id, node.withWeight(weight));
+        }
+    }
+
+    private void advanceInstance(Instance instance, boolean removed) {
+        switch (instance.state()) {
+            case RUNNING -> {
+                if (removed) {
+                    drain(instance);
+                }
+            }
+            case DRAINING -> {
+                if (!snapshot.now().isBefore(instance.since().plus(drainTimeout()))
+                        || snapshot.observed().drainedNodes().contains(instance.node())) {
+                    stop(instance);
+                }
+            }
+            case STOPPING -> {
+                if (snapshot.observed().stoppedInstances().contains(instance.node())) {
+                    deletedInstances.add(instance.node());
+                }
+            }
+        }
+    }
+
+    private Duration drainTimeout() {
+        return snapshot.clusterSnapshot()
+                .map(clusterSnapshot -> clusterSnapshot.cluster().settings().drainTimeout())
+                .orElse(Duration.ZERO);
+    }
+
+    private void drain(Instance instance) {
+        changedInstances.add(instance.transitionTo(Instance.State.DRAINING, snapshot.now()));
+        setAdminState(instance.node(), AdminState.DRAINING);
+    }
+
+    private void setAdminState(NodeId id, AdminState state) {
+        Node node = nodes.get(id);
+        if (node != null && node.adminState() != state) {
+            changedNodes.put(id, changedNodes.getOrDefault(id, node).withAdminState(state));
+        }
+    }
+
+    private void stop(Instance instance) {
+        changedInstances.add(instance.transitionTo(Instance.State.STOPPING, snapshot.now()));
+        if (nodes.containsKey(instance.node())) {
+            changedNodes.remove(instance.node());
+            removedNodes.add(instance.node());
+        }
+    }
+
+    private void createInstances(
+            Map<RegionId, Map<Long, Integer>> desired,
+            WorkloadSnapshot.DeployedApplication deployedApplication,
+            Function<Long, NodeId> idGenerator) {
+        List<Host> reachableHosts = snapshot.hosts().stream()
+                .filter(host -> !snapshot.observed().lostHosts().contains(host.id()))
+                .toList();
+        List<Instance> all = new ArrayList<>(snapshot.instances());
+        all.addAll(snapshot.others());
+        InstanceScheduler scheduler = new InstanceScheduler(reachableHosts, all);
+        new TreeMap<>(desired)
+                .forEach((region, counts) -> new TreeMap<>(counts).forEach((release, count) -> {
+                    if (deployedApplication.runsOnKubernetes(release)) {
+                        pods.addReplicas(region, release, count);
+                        return;
+                    }
+                    for (int i = 0; i < count; i++) {
+                        Optional<InstanceScheduler.Assignment> assignment =
+                                scheduler.assign(snapshot.cluster(), region);
+                        if (assignment.isEmpty()) {
+                            unschedulable.merge(region, 1, Integer::sum);
+                        } else {
+                            createInstances(idGenerator.apply(release), release, assignment.get());
+                        }
+                    }
+                }));
+    }
+
+    private void createInstances(NodeId id, long release, InstanceScheduler.Assignment assignment) {
+        Host host = assignment.host();
+        changedInstances.add(new Instance(
+                id,
+                snapshot.cluster(),
+                release,
+                host.region(),
+                host.id(),
+                assignment.port(),
+                Instance.State.RUNNING,
+                snapshot.now(),
+                Revision.NONE));
+        // The next decision assigns the weight, when the instance count is known.
+        changedNodes.put(
+                id,
+                new Node(
+                        id,
+                        snapshot.cluster(),
+                        host.region(),
+                        host.zone(),
+                        new Endpoint(host.address(), assignment.port()),
+                        0,
+                        FailoverTraits.DEFAULT,
+                        Map.of(Node.RELEASE_LABEL, Long.toString(release)),
+                        AdminState.ENABLED,
+                        Optional.empty(),
+                        Revision.NONE));
+    }
+}

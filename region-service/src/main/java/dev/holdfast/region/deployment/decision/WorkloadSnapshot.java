@@ -1,0 +1,192 @@
+package dev.holdfast.region.deployment.decision;
+
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.deployment.model.Release;
+import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.deployment.model.Scaling;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * All inputs to a workload decision for one application.
+ *
+ * @param now the current time on the store clock
+ * @param cluster the cluster that the application runs on
+ * @param clusterSnapshot the state of that cluster; empty if it was deleted
+ * @param deployedApplication the desired state; empty if the application was deleted or never deployed
+ * @param instances the instances of the application
+ * @param others the instances of other applications
+ * @param pods the existing and desired pod sets of the application
+ * @param observed the state reported by hosts, gateways and Kubernetes
+ */
+public record WorkloadSnapshot(
+        Instant now,
+        ClusterId cluster,
+        Optional<ClusterState.ClusterSnapshot> clusterSnapshot,
+        Optional<DeployedApplication> deployedApplication,
+        List<Host> hosts,
+        List<Instance> instances,
+        List<Instance> others,
+        List<PodSet> pods,
+        ObservedWorkload observed) {
+
+    public WorkloadSnapshot {
+        hosts = List.copyOf(hosts);
+        instances = List.copyOf(instances);
+        others = List.copyOf(others);
+        pods = List.copyOf(pods);
+    }
+
+    /**
+     * An application and its latest deployment.
+     *
+     * @param releases by number: the release of the deployment, the previous releases of its regions, and all running
+     *     releases
+     */
+    public record DeployedApplication(Application application, Deployment newest, Map<Long, Release> releases) {
+
+        public DeployedApplication {
+            releases = Map.copyOf(releases);
+        }
+
+        static DeployedApplication of(
+                StateView view,
+                Application application,
+                Deployment newest,
+                List<Instance> instances,
+                List<PodSet> pods) {
+            Map<Long, Release> releases = new HashMap<>(Map.of(newest.number(), newest.release()));
+            Stream.of(
+                            newest.regions().values().stream().flatMap(rollout -> rollout.previousRelease().stream()),
+                            instances.stream().map(Instance::release),
+                            pods.stream().map(PodSet::release))
+                    .flatMap(Function.identity())
+                    .distinct()
+                    .filter(number -> number != newest.number())
+                    .forEach(number -> view.resource(RegionResources.DEPLOYMENT, application.cluster(), number)
+                            .ifPresent(deployment -> releases.put(number, deployment.release())));
+            return new DeployedApplication(application, newest, releases);
+        }
+
+        boolean runsOnKubernetes(long release) {
+            Release found = releases.get(release);
+            return found != null && found.runsOnKubernetes();
+        }
+
+        /**
+         * Returns whether the Kubernetes autoscaler controls the replica count. It does not while a rollout is in
+         * progress.
+         */
+        public boolean isAutoscaledByKubernetes(PodSet pods) {
+            Rollout rollout = newest.regions().get(pods.region());
+            ApplicationSettings.RegionSettings regional =
+                    application.settings().regions().get(pods.region());
+            return rollout != null
+                    && rollout.hasEnded()
+                    && rollout.servingRelease(newest.number())
+                            .filter(runs -> runs == pods.release())
+                            .isPresent()
+                    && regional != null
+                    && regional.scaling().flatMap(Scaling::cpu).isPresent();
+        }
+    }
+
+    /**
+     * The state observed outside the store.
+     *
+     * @param lostHosts hosts that have been unreachable for too long
+     * @param drainedNodes instances that no gateway sends requests to anymore
+     * @param stoppedInstances instances that their host reports as permanently stopped
+     * @param releaseStats request statistics by region and release since the current step started
+     * @param pods the Kubernetes state by region and release; omits regions whose API is unreachable
+     */
+    public record ObservedWorkload(
+            Set<HostId> lostHosts,
+            Set<NodeId> drainedNodes,
+            Set<NodeId> stoppedInstances,
+            Map<RegionId, Map<Long, ReleaseStats>> releaseStats,
+            Map<RegionId, Map<Long, ObservedPods>> pods) {
+
+        public static final ObservedWorkload EMPTY =
+                new ObservedWorkload(Set.of(), Set.of(), Set.of(), Map.of(), Map.of());
+
+        public ObservedWorkload {
+            lostHosts = Set.copyOf(lostHosts);
+            drainedNodes = Set.copyOf(drainedNodes);
+            stoppedInstances = Set.copyOf(stoppedInstances);
+            releaseStats = Map.copyOf(releaseStats);
+            pods = Map.copyOf(pods);
+        }
+    }
+
+    /** Reads the snapshot of an application from {@code view}. */
+    public static WorkloadSnapshot of(StateView view, ClusterId cluster, ObservedWorkload observed) {
+        WorkloadSnapshot base = of(
+                view,
+                cluster,
+                view.resources(RegionResources.HOST),
+                view.resources(RegionResources.INSTANCE),
+                view.resources(RegionResources.POD_SET));
+        return base.withObservation(base.now(), observed);
+    }
+
+    /**
+     * Reads a snapshot without observations. The lists are read once and shared between applications.
+     *
+     * @param hosts all hosts in {@code view}
+     * @param instances all instances in {@code view}
+     * @param podSets all pod sets in {@code view}
+     */
+    public static WorkloadSnapshot of(
+            StateView view, ClusterId cluster, List<Host> hosts, List<Instance> instances, List<PodSet> podSets) {
+        List<PodSet> pods = podSets.stream()
+                .filter(each -> each.application().equals(cluster))
+                .toList();
+        Map<Boolean, List<Instance>> own = instances.stream()
+                .collect(Collectors.partitioningBy(
+                        instance -> instance.application().equals(cluster)));
+        return new WorkloadSnapshot(
+                view.now(),
+                cluster,
+                view.clusterSnapshot(cluster),
+                view.resource(RegionResources.APPLICATION, cluster)
+                        .flatMap(application -> Workloads.latestDeployment(view, cluster)
+                                .map(newest -> DeployedApplication.of(
+                                        view,
+                                        application.withScales(Workloads.scalesOf(view, cluster)),
+                                        newest,
+                                        own.getOrDefault(true, List.of()),
+                                        pods))),
+                hosts,
+                own.getOrDefault(true, List.of()),
+                own.getOrDefault(false, List.of()),
+                pods,
+                ObservedWorkload.EMPTY);
+    }
+
+    /** Returns a copy with a later time and newer observations. */
+    public WorkloadSnapshot withObservation(Instant later, ObservedWorkload observed) {
+        return new WorkloadSnapshot(
+                later, cluster, clusterSnapshot, deployedApplication, hosts, instances, others, pods, observed);
+    }
+}

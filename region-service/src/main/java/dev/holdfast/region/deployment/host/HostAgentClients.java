@@ -1,0 +1,27 @@
+package dev.holdfast.region.deployment.host;
+
+import dev.holdfast.api.host.HostApi;
+import dev.holdfast.client.HttpClients;
+import dev.holdfast.model.network.Endpoint;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Creates and caches one HTTP client per host agent address. */
+public final class HostAgentClients {
+
+    private final HttpClients clients;
+    private final Duration responseTimeout;
+    private final Map<Endpoint, HostApi> agents = new ConcurrentHashMap<>();
+
+    public HostAgentClients(HttpClients clients, Duration responseTimeout) {
+        this.clients = clients;
+        this.responseTimeout = responseTimeout;
+    }
+
+    public HostApi clientFor(Endpoint agent) {
+        return agents.computeIfAbsent(
+                agent, address -> clients.newClient(HostApi.class, URI.create("http://" + address), responseTimeout));
+    }
+}

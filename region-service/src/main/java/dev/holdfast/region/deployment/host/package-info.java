@@ -1,0 +1,5 @@
+/** HTTP clients for host agents. */
+@NullMarked
+package dev.holdfast.region.deployment.host;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+package dev.holdfast.region.deployment.kubernetes;
+
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.deployment.model.Release;
+import java.util.Optional;
+
+/**
+ * The desired Kubernetes state of one release in one region.
+ *
+ * @param spec how to run the pods; empty if the release no longer exists and all of its pods must stop
+ */
+public record DesiredPods(PodSet pods, Optional<Spec> spec) {
+
+    /**
+     * The inputs from which the manifests are generated.
+     *
+     * @param autoscalerMinReplicas the minimum replica count while Kubernetes autoscales the release; otherwise empty
+     */
+    public record Spec(
+            Release release,
+            ApplicationSettings application,
+            ClusterSettings cluster,
+            Optional<Integer> autoscalerMinReplicas) {}
+}

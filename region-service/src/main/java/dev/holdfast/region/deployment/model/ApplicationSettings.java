@@ -1,0 +1,106 @@
+package dev.holdfast.region.deployment.model;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.deployment.VariableName;
+import dev.holdfast.model.id.RegionId;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * The placement and rollout settings of an application. Omitted fields take their defaults.
+ *
+ * @param regions the regions in which the application runs
+ * @param rollout how a deployment proceeds through the regions
+ * @param stopTimeout the grace period before a stopping instance is killed; default 30 s
+ */
+public record ApplicationSettings(
+        @NotEmpty @Size(max = 100) Map<RegionId, @NotNull @Valid RegionSettings> regions,
+        @Valid RolloutPlan rollout,
+
+        @DurationMin(millis = 0) @DurationMax(hours = 1) Duration stopTimeout) {
+
+    /**
+     * The settings of an application in one region.
+     *
+     * @param nodes the number of instances; with {@code scaling}, the initial number
+     * @param environment environment variables for the instances
+     * @param scaling the autoscaling settings; default: no autoscaling
+     * @param resources the resources of each instance; these override the resources of a release
+     */
+    public record RegionSettings(
+            @NotNull @Min(0) @Max(1000) Integer nodes,
+
+            @Size(max = 100) Map<@VariableName @Size(max = 253) String, @NotNull @Size(max = 4096) String> environment,
+
+            Optional<@Valid Scaling> scaling,
+            @Valid Resources resources) {
+
+        public RegionSettings {
+            environment = requireNonNullElse(environment, Map.of());
+            resources = requireNonNullElse(resources, Resources.NONE);
+        }
+
+        /** Creates settings with a fixed number of instances. */
+        public RegionSettings(Integer nodes, Map<String, String> environment) {
+            this(nodes, environment, Optional.empty(), Resources.NONE);
+        }
+
+        RegionSettings withNodes(int count) {
+            return new RegionSettings(count, environment, scaling, resources);
+        }
+    }
+
+    public ApplicationSettings {
+        regions = requireNonNullElse(regions, Map.of());
+        rollout = requireNonNullElse(rollout, RolloutPlan.DEFAULT);
+        stopTimeout = requireNonNullElse(stopTimeout, Duration.ofSeconds(30));
+    }
+
+    /** Returns the number of instances in the region; 0 if the application does not run there. */
+    public int nodeCountIn(RegionId region) {
+        RegionSettings regional = regions.get(region);
+        return regional == null ? 0 : regional.nodes();
+    }
+
+    /** Returns the resources of each instance in the region. */
+    public Resources resourcesIn(RegionId region) {
+        RegionSettings regional = regions.get(region);
+        return regional == null ? Resources.NONE : regional.resources();
+    }
+
+    /**
+     * Returns the environment of the release's instances in the region. Regional variables override those of the
+     * release.
+     */
+    public Map<String, String> environmentOf(Release release, RegionId region) {
+        Map<String, String> environment = new HashMap<>(release.environment());
+        RegionSettings regional = regions.get(region);
+        if (regional != null) {
+            environment.putAll(regional.environment());
+        }
+        return environment;
+    }
+
+    /** Returns a copy with the instance counts of {@code scales} in regions that use autoscaling. */
+    public ApplicationSettings withScales(List<Scale> scales) {
+        Map<RegionId, RegionSettings> scaled = new HashMap<>(regions);
+        scales.forEach(scale -> scaled.computeIfPresent(
+                scale.region(),
+                (_, regional) -> regional.scaling()
+                        .map(scaling -> regional.withNodes(scaling.clamp(scale.nodes())))
+                        .orElse(regional)));
+        return new ApplicationSettings(scaled, rollout, stopTimeout);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.holdfast.region.deployment.model;
+
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * A release packaged as a container for Kubernetes.
+ *
+ * @param image an image reference, such as {@code registry.example.com/shop:1.2} or one with {@code @sha256:…}
+ * @param port the port on which the container listens
+ * @param cpu the CPU request as a Kubernetes quantity, such as {@code 500m}; default: none
+ * @param memory the memory request and limit, such as {@code 512Mi}; default: no limit
+ */
+public record Container(
+        @NotBlank @Size(max = 500) @Pattern(regexp = "\\S*", message = "must not contain spaces")
+        String image,
+
+        @NotNull @Min(1) @Max(65535) Integer port,
+
+        Optional<@Pattern(regexp = Container.QUANTITY, message = "must be a quantity such as 500m or 2") String> cpu,
+
+        Optional<@Pattern(regexp = Container.QUANTITY, message = "must be a quantity such as 512Mi or 2Gi") String>
+                memory) {
+
+    static final String QUANTITY = "[0-9]{1,12}(\\.[0-9]{1,3})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?";
+}

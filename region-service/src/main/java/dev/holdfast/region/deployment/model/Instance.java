@@ -1,0 +1,46 @@
+package dev.holdfast.region.deployment.model;
+
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import java.time.Instant;
+
+/**
+ * A running or planned copy of a release. Each instance is a node of its application's cluster.
+ *
+ * @param release the number of its deployment
+ * @param port the host port on which it listens
+ * @param since when it entered its state
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
+ */
+public record Instance(
+        NodeId node,
+        ClusterId application,
+        long release,
+        RegionId region,
+        HostId host,
+        int port,
+        State state,
+        Instant since,
+        Revision version) {
+
+    /** The desired state of an instance. */
+    public enum State {
+        /** The instance should be running. */
+        RUNNING,
+        /** The instance receives no new requests and runs until its in-flight requests complete. */
+        DRAINING,
+        /** The instance is being terminated. It is deleted when its host confirms the termination. */
+        STOPPING
+    }
+
+    public Instance transitionTo(State next, Instant now) {
+        return new Instance(node, application, release, region, host, port, next, now, version);
+    }
+
+    public Instance withVersion(Revision newVersion) {
+        return new Instance(node, application, release, region, host, port, state, since, newVersion);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.holdfast.region.deployment.model;
+
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import java.util.Set;
+
+/**
+ * The running or desired Kubernetes instances of one release in a region.
+ *
+ * @param release the number of its deployment
+ * @param replicas the desired number of pods
+ * @param draining nodes that receive no new requests and are terminated first
+ * @param version the revision of the last change; {@link Revision#NONE} until it is stored
+ */
+public record PodSet(
+        ClusterId application, RegionId region, long release, int replicas, Set<NodeId> draining, Revision version) {
+
+    public PodSet {
+        draining = Set.copyOf(draining);
+    }
+
+    public PodSet with(int newReplicas, Set<NodeId> newDraining) {
+        return new PodSet(application, region, release, newReplicas, newDraining, version);
+    }
+
+    public PodSet withVersion(Revision newVersion) {
+        return new PodSet(application, region, release, replicas, draining, newVersion);
+    }
+
+    /** Returns the name of the pod set in Kubernetes. */
+    public String name() {
+        return application + "-" + release;
+    }
+}

@@ -1,0 +1,150 @@
+package dev.holdfast.region.deployment.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The progress of a deployment in one region.
+ *
+ * @param previousRelease the deployment whose release the region ran previously; empty if there was none
+ * @param step the current step of the strategy, starting at 0
+ * @param share the percentage of the region's traffic on the new release, if the strategy shifts traffic in steps
+ * @param since when the phase or step started
+ * @param holdingSince since when all requirements of the step have been met; empty while they are not
+ * @param ready the highest number of simultaneously ready instances of the new release, or of the previous release
+ *     during a rollback
+ * @param progressedAt when the rollout last made progress
+ * @param promoted whether an operator has ended the hold of the current step or phase
+ * @param failure the reason for a rollback; empty if nothing failed, including when an operator requested it
+ */
+public record Rollout(
+        Phase phase,
+        Optional<Long> previousRelease,
+        int step,
+        int share,
+        Instant since,
+        Optional<Instant> holdingSince,
+        int ready,
+        Instant progressedAt,
+        boolean promoted,
+        Optional<String> failure) {
+
+    /** The phase of a region during a deployment. */
+    public enum Phase {
+        /** The region's wave has not started, or the region needs no instances. It runs the previous release. */
+        WAITING,
+        /** Instances of the new release are created and receive traffic according to the strategy. */
+        DEPLOYING,
+        /** The new release has all traffic. The previous instances are retained to allow an immediate rollback. */
+        AWAITING_SCALE_DOWN,
+        /** Only the new release runs. */
+        DONE,
+        /** Traffic returns to the previous release, and the instances of the new release are removed. */
+        ROLLING_BACK,
+        /** Only the previous release runs. */
+        ROLLED_BACK
+    }
+
+    /** Returns the rollout of a region whose wave has not started. */
+    public static Rollout waiting(Optional<Long> before, Instant now) {
+        return new Rollout(Phase.WAITING, before, 0, 0, now, Optional.empty(), 0, now, false, Optional.empty());
+    }
+
+    /** Returns a copy in the next phase, starting now. */
+    public Rollout transitionTo(Phase next, Instant now) {
+        return new Rollout(next, previousRelease, step, share, now, Optional.empty(), ready, now, false, failure);
+    }
+
+    /** Returns a copy at the next step, starting now. */
+    public Rollout atStep(int next, Instant now) {
+        return new Rollout(phase, previousRelease, next, share, now, Optional.empty(), ready, now, false, failure);
+    }
+
+    /**
+     * Starts a rollback, with a reason if something failed. A region that has not started has nothing to undo. A region
+     * that is already rolling back keeps its start time and reason.
+     */
+    public Rollout rollBack(Optional<String> reason, Instant now) {
+        return switch (phase) {
+            case ROLLING_BACK, ROLLED_BACK -> this;
+            case WAITING -> transitionTo(Phase.ROLLED_BACK, now);
+            case DEPLOYING, AWAITING_SCALE_DOWN, DONE ->
+                new Rollout(
+                        Phase.ROLLING_BACK, previousRelease, step, share, now, Optional.empty(), 0, now, false, reason);
+        };
+    }
+
+    public Rollout withShare(int percent) {
+        return new Rollout(
+                phase, previousRelease, step, percent, since, holdingSince, ready, progressedAt, promoted, failure);
+    }
+
+    /**
+     * Starts the hold at {@code now} if {@code stepReady} is true, and otherwise ends it. Time spent in the hold counts
+     * neither as progress nor toward the progress deadline.
+     *
+     * @param minStableTime the minimum hold time after which losing readiness resets the deadline; flapping is not progress
+     */
+    public Rollout updateHold(boolean stepReady, Duration minStableTime, Instant now) {
+        if (holdingSince.isPresent() == stepReady) {
+            return this;
+        }
+        Duration heldFor =
+                holdingSince.map(since -> Duration.between(since, now)).orElse(Duration.ZERO);
+        return new Rollout(
+                phase,
+                previousRelease,
+                step,
+                share,
+                since,
+                stepReady ? Optional.of(now) : Optional.empty(),
+                ready,
+                heldFor.compareTo(minStableTime) < 0 ? progressedAt.plus(heldFor) : now,
+                promoted,
+                failure);
+    }
+
+    /** Records that {@code count} instances of the new release are ready. A new maximum counts as progress. */
+    public Rollout withReady(int count, Instant now) {
+        return count <= ready
+                ? this
+                : new Rollout(phase, previousRelease, step, share, since, holdingSince, count, now, promoted, failure);
+    }
+
+    /** Appends a failure reason to the existing one. */
+    public Rollout withFailure(String reason) {
+        return new Rollout(
+                phase,
+                previousRelease,
+                step,
+                share,
+                since,
+                holdingSince,
+                ready,
+                progressedAt,
+                promoted,
+                Optional.of(failure.map(first -> first + "; " + reason).orElse(reason)));
+    }
+
+    /** Records that an operator has ended the current hold. */
+    public Rollout promote() {
+        return new Rollout(
+                phase, previousRelease, step, share, since, holdingSince, ready, progressedAt, true, failure);
+    }
+
+    /** Returns whether the rollout has finished in this region. */
+    public boolean hasEnded() {
+        return phase == Phase.DONE || phase == Phase.ROLLED_BACK;
+    }
+
+    /** Returns whether the new release has all traffic. */
+    public boolean hasAllTraffic() {
+        return phase == Phase.AWAITING_SCALE_DOWN || phase == Phase.DONE;
+    }
+
+    /** Returns the release that the region runs if nothing else changes: {@code release} or the previous one. */
+    public Optional<Long> servingRelease(long release) {
+        return hasAllTraffic() ? Optional.of(release) : previousRelease;
+    }
+}

@@ -1,0 +1,129 @@
+package dev.holdfast.region.deployment.model;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.List;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * Defines how a region moves from one release to the next. Omitted fields take their defaults.
+ *
+ * @param type default {@code ROLLING}
+ * @param maxSurge the maximum number of instances above the desired count during the rollout; default 1
+ * @param maxUnavailable the maximum number of serving instances, of any release, below the desired count; default 0
+ * @param steps the traffic steps of {@code CANARY} or {@code BLUE_GREEN}; default: see {@link Type}
+ * @param scaleDownDelay how long previous instances are retained to allow an immediate rollback; default 10 min
+ * @param analysis the thresholds for the new release at each step with traffic; default {@link Analysis#DEFAULT}
+ */
+public record Strategy(
+        Type type,
+        @Min(0) @Max(1000) Integer maxSurge,
+        @Min(0) @Max(1000) Integer maxUnavailable,
+        @Size(max = 50) List<@NotNull @Valid Step> steps,
+        @DurationMin(millis = 0) @DurationMax(days = 7) Duration scaleDownDelay,
+        @Valid Analysis analysis) {
+
+    /** How traffic moves between releases. */
+    public enum Type {
+        /** Instances are replaced one after another, and each receives traffic as soon as it is ready. */
+        ROLLING,
+        /** A complete second set of instances is created and checked, then receives all traffic at once. */
+        BLUE_GREEN,
+        /** Traffic shifts to the new release gradually: by default 10, 25, 50 and 100 percent, for 1 min each. */
+        CANARY
+    }
+
+    /**
+     * One traffic step.
+     *
+     * @param share the percentage of the region's traffic that the new release receives; may be 0
+     * @param hold how long the step must be healthy before the next one; default 1 min
+     * @param approval whether an operator must also promote the step; default false
+     */
+    public record Step(
+            @NotNull @Min(0) @Max(100) Integer share,
+            @DurationMin(millis = 0) @DurationMax(days = 7) Duration hold,
+            Boolean approval) {
+
+        public Step {
+            hold = requireNonNullElse(hold, Duration.ofMinutes(1));
+            approval = requireNonNullElse(approval, false);
+        }
+    }
+
+    /**
+     * The thresholds at which a release is considered worse than the previous one. The analysis compares the responses
+     * that gateways received from both releases since the step started.
+     *
+     * @param maxErrorPercent the allowed increase in error rate, in percentage points; applies from five errors;
+     *     default 5
+     * @param maxSlowdown the allowed factor on mean response time at the end of a hold; applies if the increase exceeds
+     *     50 ms; default 2
+     * @param minRequests the number of responses required before the release is evaluated; default 20, because gateways
+     *     may then eject an instance that returns only errors, after which it receives few requests
+     */
+    public record Analysis(
+            @Min(0) @Max(100) Integer maxErrorPercent,
+            @Min(1) @Max(1000) Double maxSlowdown,
+            @Min(1) @Max(1_000_000) Integer minRequests) {
+
+        public static final Analysis DEFAULT = new Analysis(5, 2.0, 20);
+
+        public Analysis {
+            maxErrorPercent = requireNonNullElse(maxErrorPercent, 5);
+            maxSlowdown = requireNonNullElse(maxSlowdown, 2.0);
+            minRequests = requireNonNullElse(minRequests, 20);
+        }
+    }
+
+    private static final List<Step> BLUE_GREEN_STEPS =
+            List.of(new Step(0, Duration.ofSeconds(10), false), new Step(100, Duration.ZERO, false));
+
+    private static final List<Step> CANARY_STEPS = List.of(
+            new Step(10, Duration.ofMinutes(1), false),
+            new Step(25, Duration.ofMinutes(1), false),
+            new Step(50, Duration.ofMinutes(1), false),
+            new Step(100, Duration.ofMinutes(1), false));
+
+    public static final Strategy DEFAULT =
+            new Strategy(Type.ROLLING, 1, 0, List.of(), Duration.ofMinutes(10), Analysis.DEFAULT);
+
+    public Strategy {
+        type = requireNonNullElse(type, Type.ROLLING);
+        maxSurge = requireNonNullElse(maxSurge, 1);
+        maxUnavailable = requireNonNullElse(maxUnavailable, 0);
+        steps = requireNonNullElse(steps, defaultSteps(type));
+        scaleDownDelay = requireNonNullElse(scaleDownDelay, Duration.ofMinutes(10));
+        analysis = requireNonNullElse(analysis, Analysis.DEFAULT);
+    }
+
+    private static List<Step> defaultSteps(Type type) {
+        return switch (type) {
+            case ROLLING -> List.of();
+            case BLUE_GREEN -> BLUE_GREEN_STEPS;
+            case CANARY -> CANARY_STEPS;
+        };
+    }
+
+    /**
+     * Returns the minimum instance capacity that a region needs to replace a release with {@code desired} instances.
+     */
+    public int requiredCapacity(int desired) {
+        return switch (type) {
+            case ROLLING -> desired == 0 || maxUnavailable > 0 ? desired : desired + 1;
+            case BLUE_GREEN, CANARY -> 2 * desired;
+        };
+    }
+
+    /** Returns how many instances of the new release a step needs, out of {@code desired} in total. */
+    public int instanceCountAt(Step step, int desired) {
+        return type == Type.CANARY ? Math.max(1, Math.ceilDiv(desired * step.share(), 100)) : desired;
+    }
+}

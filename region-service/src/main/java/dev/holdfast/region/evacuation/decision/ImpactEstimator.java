@@ -1,0 +1,71 @@
+package dev.holdfast.region.evacuation.decision;
+
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.NodeRole;
+import dev.holdfast.region.evacuation.model.EvacuationImpact;
+import dev.holdfast.region.load.RegionLoads;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Estimates the impact of losing a region on the other regions. */
+public final class ImpactEstimator {
+
+    /** The smallest node count at which a cluster tolerates the loss of one node. */
+    private static final int MIN_REDUNDANT_NODES = 2;
+
+    private static final int FULL_UTILIZATION = 100;
+
+    private ImpactEstimator() {}
+
+    public static EvacuationImpact estimate(RegionId region, ClusterState state, RegionLoads loads) {
+        Map<ClusterId, Integer> utilization = loads.utilizationAfterShift(region, 1);
+        return new EvacuationImpact(
+                Math.toIntExact(state.clusters().values().stream()
+                        .flatMap(clusterSnapshot -> clusterSnapshot.nodes().stream()
+                                .filter(node -> RegionHealth.isExpectedToServe(clusterSnapshot, node)))
+                        .filter(node -> node.region().equals(region))
+                        .count()),
+                loads.rate(region),
+                loads.known() ? Optional.of(loads.sharePercent(region)) : Optional.empty(),
+                utilization.values().stream().max(Integer::compareTo),
+                utilization.entrySet().stream()
+                        .filter(cluster -> cluster.getValue() > FULL_UTILIZATION)
+                        .map(Map.Entry::getKey)
+                        .toList(),
+                clustersLosingRedundancy(region, state),
+                primariesIn(region, state));
+    }
+
+    /** Considers only clusters that have a node in the region. */
+    private static List<ClusterId> clustersLosingRedundancy(RegionId region, ClusterState state) {
+        return state.clusters().values().stream()
+                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
+                        .anyMatch(node -> node.region().equals(region)))
+                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
+                                .filter(node -> !node.region().equals(region))
+                                .filter(node -> clusterSnapshot
+                                        .healthOf(node.id())
+                                        .filter(NodeHealth::routable)
+                                        .isPresent())
+                                .count()
+                        < MIN_REDUNDANT_NODES)
+                .map(clusterSnapshot -> clusterSnapshot.cluster().id())
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the clusters whose primary is in the region. */
+    public static List<ClusterId> primariesIn(RegionId region, ClusterState state) {
+        return state.clusters().values().stream()
+                .filter(clusterSnapshot -> clusterSnapshot.nodes().stream()
+                        .anyMatch(node ->
+                                node.region().equals(region) && clusterSnapshot.roleOf(node.id()) == NodeRole.PRIMARY))
+                .map(clusterSnapshot -> clusterSnapshot.cluster().id())
+                .sorted()
+                .toList();
+    }
+}

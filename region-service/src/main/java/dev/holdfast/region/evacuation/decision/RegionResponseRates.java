@@ -1,0 +1,36 @@
+package dev.holdfast.region.evacuation.decision;
+
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.state.ClusterState;
+import dev.holdfast.model.topology.Region;
+import dev.holdfast.region.load.ResponseRate;
+import dev.holdfast.region.load.TrafficRates;
+
+/**
+ * The response rates of one region and of all others. Errors that occur everywhere are not attributed to the region.
+ *
+ * @param own the rate of the region
+ * @param others the combined rate of the other regions
+ */
+public record RegionResponseRates(ResponseRate own, ResponseRate others) {
+
+    public static final RegionResponseRates NONE = new RegionResponseRates(ResponseRate.NONE, ResponseRate.NONE);
+
+    /** Minimum request rate at which the error percentage is meaningful. */
+    private static final double MIN_REQUESTS_PER_SECOND = 5;
+
+    static RegionResponseRates of(RegionId region, ClusterState state, TrafficRates traffic) {
+        return new RegionResponseRates(
+                traffic.of(region),
+                state.regions().stream()
+                        .map(Region::id)
+                        .filter(other -> !other.equals(region))
+                        .map(traffic::of)
+                        .reduce(ResponseRate.NONE, ResponseRate::plus));
+    }
+
+    /** Returns whether both sides have enough traffic for a comparison. */
+    boolean hasEnoughTraffic() {
+        return own.perSecond() >= MIN_REQUESTS_PER_SECOND && others.perSecond() >= MIN_REQUESTS_PER_SECOND;
+    }
+}

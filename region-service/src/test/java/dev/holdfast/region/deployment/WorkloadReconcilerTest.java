@@ -1,0 +1,482 @@
+package dev.holdfast.region.deployment;
+
+import static dev.holdfast.model.StoreFixtures.cluster;
+import static dev.holdfast.model.StoreFixtures.entry;
+import static dev.holdfast.model.StoreFixtures.healthy;
+import static dev.holdfast.model.StoreFixtures.region;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.api.gateway.GatewayTrafficApi;
+import dev.holdfast.api.gateway.NodeTrafficView;
+import dev.holdfast.model.deployment.Artifact;
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.health.HealthStatus;
+import dev.holdfast.model.health.NodeHealth;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.id.ZoneId;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.network.Endpoint;
+import dev.holdfast.model.topology.AdminState;
+import dev.holdfast.model.topology.Node;
+import dev.holdfast.platform.reconciler.ReconcilerRuntime;
+import dev.holdfast.platform.store.StateView;
+import dev.holdfast.platform.store.memory.InMemoryClusterStateStore;
+import dev.holdfast.region.InstrumentedStore;
+import dev.holdfast.region.SettableClock;
+import dev.holdfast.region.deployment.kubernetes.KubernetesDeployer;
+import dev.holdfast.region.deployment.model.Application;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.DeploymentState;
+import dev.holdfast.region.deployment.model.Host;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.Release;
+import dev.holdfast.region.deployment.model.Resources;
+import dev.holdfast.region.deployment.model.Rollout;
+import dev.holdfast.region.deployment.model.RolloutPlan;
+import dev.holdfast.region.deployment.model.Scaling;
+import dev.holdfast.region.load.ResponseRate;
+import dev.holdfast.region.load.TrafficRates;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Uses fake hosts that execute every command, and observers that report every running instance as healthy. */
+class WorkloadReconcilerTest {
+
+    private static final ClusterId SHOP = new ClusterId("shop");
+    private static final RegionId NORTH = new RegionId("north");
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration LOST_AFTER = Duration.ofSeconds(30);
+    private static final int NODES = 3;
+
+    private final SettableClock clock = new SettableClock();
+    private final InMemoryClusterStateStore store = new InMemoryClusterStateStore(clock);
+    private final InstrumentedStore instrumented = new InstrumentedStore(store);
+    private final FakeHostAgents agents = new FakeHostAgents();
+    private final AtomicInteger idSequence = new AtomicInteger();
+    private TrafficRates traffic = TrafficRates.NONE;
+    private WorkloadReconciler reconciler = newReconciler();
+
+    private WorkloadReconciler newReconciler() {
+        return newReconciler(new NodeTrafficPoller(() -> Map.of("gateway", gateway()), Runnable::run));
+    }
+
+    private WorkloadReconciler newReconciler(NodeTrafficPoller gateways) {
+        return new WorkloadReconciler(
+                new ReconcilerRuntime(
+                        instrumented,
+                        store,
+                        "replica-" + idSequence.incrementAndGet(),
+                        this::nanos,
+                        new SimpleMeterRegistry()),
+                new WorkloadReconciler.Dependencies(
+                        new HostDeployer(agents::clientFor, Runnable::run, this::nanos, LOST_AFTER),
+                        new KubernetesDeployer(Map.of(), Runnable::run, this::nanos),
+                        gateways,
+                        () -> traffic),
+                () -> "i" + idSequence.incrementAndGet(),
+                TICK);
+    }
+
+    /** Returns a gateway that drains a node as soon as its admin state changes in the store. */
+    private GatewayTrafficApi gateway() {
+        return cluster -> store.<List<Node>>read(view -> view.nodesOf(cluster)).stream()
+                .map(node ->
+                        new NodeTrafficView(node.id(), node.adminState() == AdminState.ENABLED, 0, 0, 0, Duration.ZERO))
+                .toList();
+    }
+
+    private long nanos() {
+        return clock.instant().getEpochSecond() * 1_000_000_000;
+    }
+
+    private static Endpoint agent(int host) {
+        return new Endpoint("10.0.0." + host, 9401);
+    }
+
+    @BeforeEach
+    void declare() {
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            change.put(region("north", "a"));
+            change.put(cluster("shop"));
+            IntStream.rangeClosed(1, 2)
+                    .forEach(i -> change.put(
+                            RegionResources.HOST,
+                            new Host(
+                                    new HostId("host-" + i),
+                                    NORTH,
+                                    new ZoneId("a"),
+                                    agent(i),
+                                    "10.0.0." + i,
+                                    20_000,
+                                    10,
+                                    Revision.NONE)));
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
+                            SHOP,
+                            new ApplicationSettings(
+                                    Map.of(
+                                            NORTH,
+                                            new ApplicationSettings.RegionSettings(NODES, Map.of("LEVEL", "debug"))),
+                                    RolloutPlan.DEFAULT,
+                                    Duration.ofSeconds(5)),
+                            Revision.NONE));
+        });
+    }
+
+    private void deploy(long number) {
+        deploy(SHOP, number);
+    }
+
+    private void deploy(ClusterId application, long number) {
+        store.change(change -> {
+            change.record(entry(EventType.DEPLOYMENT_STARTED));
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    new Deployment(
+                            application,
+                            number,
+                            new Release(
+                                    "1." + number,
+                                    new Artifact(URI.create("http://files/shop"), "a".repeat(64)),
+                                    List.of("{artifact}"),
+                                    Map.of("LEVEL", "info", "VERSION", "1." + number)),
+                            RolloutPlan.DEFAULT,
+                            DeploymentState.RUNNING,
+                            Map.of(
+                                    NORTH,
+                                    Rollout.waiting(
+                                            number == 1 ? Optional.empty() : Optional.of(number - 1), change.now())),
+                            "me",
+                            change.now(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Revision.NONE));
+        });
+    }
+
+    private void runTicks(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            clock.advance(TICK);
+            reconciler.onStoreChanged();
+            reconciler.controller().runOnce();
+            markRunningInstancesHealthy();
+        }
+    }
+
+    private void markRunningInstancesHealthy() {
+        Set<NodeId> running = agents.running();
+        store.change(change -> {
+            change.record(entry(EventType.NODE_BECAME_HEALTHY));
+            change.nodesOf(SHOP).stream()
+                    .filter(node -> running.contains(node.id())
+                            && change.health(node.id()).isEmpty())
+                    .forEach(node -> {
+                        change.put(healthy(node.id().value()));
+                        change.put(node.withSynchronizedIn(Optional.of(0L)));
+                    });
+            return true;
+        });
+    }
+
+    private static NodeHealth unhealthy(NodeHealth before) {
+        return new NodeHealth(
+                before.node(),
+                HealthStatus.UNHEALTHY,
+                Optional.of(HealthStatus.UNHEALTHY),
+                0,
+                before.since(),
+                "no response",
+                before.version());
+    }
+
+    private List<Instance> instances() {
+        return store.read(view -> Workloads.instancesOf(view, SHOP));
+    }
+
+    private Deployment newest() {
+        return store.<Optional<Deployment>>read(view -> Workloads.latestDeployment(view, SHOP))
+                .orElseThrow();
+    }
+
+    private List<Node> nodes() {
+        return store.read(view -> view.nodesOf(SHOP));
+    }
+
+    private void assertAllInstancesServe(long release) {
+        assertThat(newest().state()).isEqualTo(DeploymentState.SUCCEEDED);
+        assertThat(instances())
+                .hasSize(NODES)
+                .allMatch(instance -> instance.release() == release && instance.state() == Instance.State.RUNNING);
+        assertThat(nodes())
+                .extracting(Node::id)
+                .containsExactlyInAnyOrderElementsOf(
+                        instances().stream().map(Instance::node).toList());
+        assertThat(nodes()).allMatch(node -> node.weight() > 0);
+        assertThat(agents.running())
+                .isEqualTo(instances().stream().map(Instance::node).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void successiveReleasesLeaveNoInstancesBehind() {
+        deploy(1);
+        runTicks(10);
+        assertAllInstancesServe(1);
+        assertThat(instances()).extracting(Instance::host).contains(new HostId("host-1"), new HostId("host-2"));
+        assertThat(agents.specs().values())
+                .allMatch(spec -> spec.environment().equals(Map.of("LEVEL", "debug", "VERSION", "1.1")));
+
+        deploy(2);
+        runTicks(30);
+        assertAllInstancesServe(2);
+    }
+
+    @Test
+    void anotherReplicaResumesDeploymentAtAnyStep() {
+        deploy(1);
+        for (int i = 0; i < 20; i++) {
+            runTicks(1);
+            reconciler = newReconciler();
+            clock.advance(TICK.multipliedBy(3));
+        }
+        assertAllInstancesServe(1);
+        deploy(2);
+        for (int i = 0; i < 60; i++) {
+            runTicks(1);
+            reconciler = newReconciler();
+            clock.advance(TICK.multipliedBy(3));
+        }
+        assertAllInstancesServe(2);
+    }
+
+    @Test
+    void discardsGatewayReportsAfterLosingLease() {
+        NodeTrafficPoller gateways = new NodeTrafficPoller(() -> Map.of("gateway", gateway()), Runnable::run);
+        WorkloadReconciler first = newReconciler(gateways);
+        reconciler = first;
+        deploy(1);
+        runTicks(10);
+        deploy(2);
+        runTicks(3);
+        assertThat(gateways.trafficByGateway(SHOP)).isNotEmpty();
+        clock.advance(TICK.multipliedBy(4));
+        reconciler = newReconciler();
+        runTicks(1);
+        first.controller().runOnce();
+        assertThat(gateways.trafficByGateway(SHOP)).isEmpty();
+    }
+
+    @Test
+    void replacesInstancesOfLostHostAndStopsThemOnRecovery() {
+        deploy(1);
+        runTicks(10);
+        agents.makeUnreachable(agent(1));
+        store.change(change -> {
+            change.record(entry(EventType.NODE_BECAME_UNHEALTHY));
+            Workloads.instancesOf(change, SHOP).stream()
+                    .filter(instance -> instance.host().equals(new HostId("host-1")))
+                    .forEach(instance ->
+                            change.put(unhealthy(change.health(instance.node()).orElseThrow())));
+            return true;
+        });
+
+        runTicks(Math.toIntExact(LOST_AFTER.toSeconds()) + 60);
+        assertThat(instances().stream().filter(instance -> instance.host().equals(new HostId("host-2"))))
+                .hasSize(NODES);
+
+        agents.makeReachable(agent(1));
+        runTicks(10);
+        assertAllInstancesServe(1);
+    }
+
+    private static TrafficRates trafficAt(double perSecond) {
+        return new TrafficRates(
+                Map.of(SHOP, Map.of(NORTH, new ResponseRate(perSecond, 0, Duration.ZERO))),
+                Map.of(),
+                TrafficRates.Coverage.COMPLETE);
+    }
+
+    private long running() {
+        return instances().stream()
+                .filter(instance -> instance.state() == Instance.State.RUNNING)
+                .count();
+    }
+
+    @Test
+    void scalesInstancesWithLoad() {
+        enableScaling();
+        deploy(1);
+        traffic = trafficAt(300);
+        runTicks(30);
+        assertThat(running()).isEqualTo(NODES);
+        traffic = trafficAt(700);
+        runTicks(10);
+        assertThat(running()).isEqualTo(7);
+        traffic = trafficAt(0);
+        runTicks(50);
+        assertThat(running()).isEqualTo(7);
+        reconciler = newReconciler();
+        runTicks(59);
+        assertThat(running())
+                .as("a new lease holder restarts the stabilization window")
+                .isEqualTo(7);
+        runTicks(30);
+        assertThat(running()).isEqualTo(2);
+    }
+
+    @Test
+    void newRegionReceivesKnownGoodRelease() {
+        deploy(1);
+        runTicks(10);
+        deploy(2);
+        store.change(change -> {
+            change.record(entry(EventType.DEPLOYMENT_FAILED));
+            Deployment second = Workloads.latestDeployment(change, SHOP).orElseThrow();
+            Rollout rolledBack = Rollout.waiting(Optional.of(1L), change.now())
+                    .transitionTo(Rollout.Phase.ROLLED_BACK, change.now());
+            return change.put(
+                    RegionResources.DEPLOYMENT,
+                    second.with(Map.of(new RegionId("south"), rolledBack))
+                            .transitionTo(DeploymentState.FAILED, Optional.of("simulated failure"), change.now()));
+        });
+
+        runTicks(10);
+        assertThat(instances()).hasSize(NODES).allMatch(instance -> instance.release() == 1);
+    }
+
+    @Test
+    void deletingApplicationStopsAllInstances() {
+        deploy(1);
+        runTicks(10);
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DELETED));
+            change.delete(RegionResources.APPLICATION, SHOP);
+            return true;
+        });
+
+        runTicks(10);
+        assertThat(instances()).isEmpty();
+        assertThat(nodes()).isEmpty();
+        assertThat(agents.running()).isEmpty();
+        assertThat(store.<Boolean>read(view -> view.cluster(SHOP).isPresent())).isTrue();
+    }
+
+    @Test
+    void writesNothingInSteadyState() {
+        deploy(1);
+        runTicks(10);
+        Revision before = store.read(StateView::revision);
+        for (int i = 0; i < 100; i++) {
+            clock.advance(TICK);
+            reconciler.controller().runOnce();
+        }
+        assertThat(store.<Revision>read(StateView::revision)).isEqualTo(before);
+    }
+
+    private void enableScaling() {
+        Scaling scaling =
+                new Scaling(2, 8, Optional.of(100), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            Application before =
+                    change.resource(RegionResources.APPLICATION, SHOP).orElseThrow();
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
+                            SHOP,
+                            new ApplicationSettings(
+                                    Map.of(
+                                            NORTH,
+                                            new ApplicationSettings.RegionSettings(
+                                                    NODES, Map.of(), Optional.of(scaling), Resources.NONE)),
+                                    RolloutPlan.DEFAULT,
+                                    Duration.ofSeconds(5)),
+                            before.version()));
+        });
+    }
+
+    /** Declares and deploys a second application with one instance. */
+    private ClusterId deployOther(String name, Resources resources) {
+        ClusterId id = new ClusterId(name);
+        var regional = new ApplicationSettings.RegionSettings(1, Map.of(), Optional.empty(), resources);
+        store.change(change -> {
+            change.record(entry(EventType.APPLICATION_DECLARED));
+            change.put(cluster(name));
+            return change.put(
+                    RegionResources.APPLICATION,
+                    new Application(
+                            id,
+                            new ApplicationSettings(Map.of(NORTH, regional), RolloutPlan.DEFAULT, TICK),
+                            Revision.NONE));
+        });
+        deploy(id, 1);
+        return id;
+    }
+
+    private void assertShopDeploysAndScales() {
+        enableScaling();
+        deploy(1);
+        traffic = trafficAt(300);
+        runTicks(30);
+        assertAllInstancesServe(1);
+        traffic = trafficAt(700);
+        runTicks(10);
+        assertThat(running()).isEqualTo(7);
+    }
+
+    @Test
+    void exceptionForOneApplicationDoesNotBlockDeploymentOrScalingOfOthers() {
+        ClusterId broken = deployOther("broken", Resources.NONE);
+        instrumented.beforeCommit(change -> {
+            if (!change.nodesOf(broken).isEmpty()) {
+                throw new IllegalStateException("simulated failure");
+            }
+        });
+
+        assertShopDeploysAndScales();
+    }
+
+    @Test
+    void applicationThatCannotBeLoadedDoesNotBlockOthers() {
+        deployOther("broken", new Resources(Optional.of("not a quantity"), Optional.empty()));
+
+        assertShopDeploysAndScales();
+    }
+
+    @Test
+    void makesNoTransactionsWhileIdleOrWithoutLease() {
+        enableScaling();
+        deploy(1);
+        traffic = trafficAt(300);
+        runTicks(30);
+        WorkloadReconciler standby = newReconciler();
+        standby.controller().runOnce();
+        int before = instrumented.transactions();
+
+        for (int i = 0; i < 20; i++) {
+            clock.advance(TICK);
+            reconciler.controller().runOnce();
+            standby.onStoreChanged();
+            standby.controller().runOnce();
+        }
+
+        assertThat(instrumented.transactions()).isEqualTo(before);
+    }
+}

@@ -1,0 +1,256 @@
+package dev.holdfast.region.deployment.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.holdfast.api.host.HostApi;
+import dev.holdfast.model.deployment.HostId;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.journal.EventType;
+import dev.holdfast.model.journal.JournalEntry;
+import dev.holdfast.platform.reconciler.Controller;
+import dev.holdfast.region.ApiTest;
+import dev.holdfast.region.deployment.model.Deployment;
+import dev.holdfast.region.deployment.model.Instance;
+import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.store.RegionResources;
+import dev.holdfast.region.store.Workloads;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
+
+class WorkloadApiTest extends ApiTest {
+
+    private static final String HOST = """
+            {"region": "eu", "zone": "a", "agent": "10.0.0.9:9401", "capacity": 4}""";
+
+    private static final String APPLICATION = """
+            {"regions": {"eu": {"nodes": 2}}}""";
+
+    private static final String RELEASE = """
+            {"version": "1.0", "artifact": {"url": "https://files.example/shop", "sha256": "%s"}, "command": ["{artifact}"]}""".formatted("a".repeat(64));
+
+    private static final String DEPLOYMENT = """
+            {"application": "shop", "release": %s}""".formatted(RELEASE);
+
+    private static final Instance INSTANCE = new Instance(
+            new NodeId("shop-1-a"),
+            new ClusterId("shop"),
+            1,
+            new RegionId("eu"),
+            new HostId("box"),
+            20_000,
+            Instance.State.RUNNING,
+            Instant.EPOCH,
+            Revision.NONE);
+
+    /** The real controller wakes on every write, whatever its interval, and would change the instances under test. */
+    @MockitoBean(name = "workloadController", enforceOverride = true)
+    Controller<?> controller;
+
+    @BeforeEach
+    void declareCluster() {
+        expectSuccess(put("/api/v1/regions/eu", EU));
+        expectSuccess(put("/api/v1/clusters/shop", "{}"));
+    }
+
+    private MockMvcTester.MockMvcRequestBuilder post(String path, String json) {
+        return call(HttpMethod.POST, path)
+                .contentType(MediaType.APPLICATION_JSON)
+                .content(json);
+    }
+
+    private void declareAll() {
+        expectSuccess(put("/api/v1/hosts/box", HOST));
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION));
+    }
+
+    @Test
+    void hostIsValidatedAndBlocksDeletionOfItsRegion() {
+        assertThat(expectSuccess(put("/api/v1/hosts/box", HOST))).hasStatus(HttpStatus.CREATED);
+        assertThat(get("/api/v1/hosts/box"))
+                .bodyJson()
+                .extractingPath("$.address")
+                .isEqualTo("10.0.0.9");
+        assertThat(get("/api/v1/hosts"))
+                .bodyJson()
+                .extractingPath("$.items[0].instances")
+                .isEqualTo(0);
+        expectProblem(put("/api/v1/hosts/other", HOST.replace("eu", "mars")), 422, "validation-failed", "region");
+        expectProblem(put("/api/v1/hosts/other", HOST.replace("\"a\"", "\"z\"")), 422, "validation-failed", "zone");
+        expectProblem(delete("/api/v1/regions/eu"), 409, "region-in-use", null);
+        expectProblem(put("/api/v1/regions/eu", "{\"zones\": [\"b\"]}"), 409, "zone-in-use", "zones");
+
+        expectSuccess(delete("/api/v1/hosts/box"));
+        expectProblem(call(HttpMethod.GET, "/api/v1/hosts/box"), 404, "host-not-found", null);
+        expectSuccess(delete("/api/v1/regions/eu"));
+    }
+
+    @Test
+    void applicationRequiresClusterRegionsAndValidPlan() {
+        expectProblem(put("/api/v1/applications/nothing", APPLICATION), 404, "cluster-not-found", null);
+        expectProblem(
+                put("/api/v1/applications/shop", APPLICATION.replace("eu", "mars")),
+                422,
+                "validation-failed",
+                "regions[mars]");
+        expectProblem(put("/api/v1/applications/shop", """
+                        {"regions": {"eu": {"nodes": 2}}, "rollout": {"strategy": {"maxSurge": 0}}}"""), 422, "validation-failed", "rollout.strategy.maxSurge");
+        expectProblem(put("/api/v1/applications/shop", """
+                        {"regions": {"eu": {"nodes": 2}}, "rollout": {"strategy": {"type": "CANARY", "steps": [{"share": 50}]}}}"""), 422, "validation-failed", "rollout.strategy.steps");
+        expectProblem(put("/api/v1/applications/shop", """
+                        {"regions": {"eu": {"nodes": 2, "scaling": {"max": 4, "cpu": 50}}},
+                         "rollout": {"strategy": {"maxSurge": 0, "maxUnavailable": 1}}}"""), 422, "validation-failed", "rollout.strategy.maxSurge");
+        expectProblem(put("/api/v1/applications/shop", """
+                        {"regions": {"eu": {"nodes": 2, "resources": {"memory": "much"}}}}"""), 422, "validation-failed", "regions[eu].resources.memory");
+        assertThat(put("/api/v1/applications/shop?dryRun=true", APPLICATION).exchange())
+                .hasStatus(HttpStatus.CREATED);
+        expectProblem(call(HttpMethod.GET, "/api/v1/applications/shop"), 404, "application-not-found", null);
+    }
+
+    @Test
+    void allowsOneDeploymentAndOnlyActionsValidInItsState() {
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 404, "application-not-found", null);
+        declareAll();
+        expectProblem(post("/api/v1/deployments", "{\"application\": \"shop\"}"), 422, "validation-failed", "release");
+        MvcTestResult started = expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+        assertThat(started).hasStatus(HttpStatus.ACCEPTED);
+        assertThat(started).bodyJson().extractingPath("$.id").isEqualTo("shop-1");
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 409, "deployment-in-progress", null);
+
+        expectProblem(post("/api/v1/deployments/shop-1/resume", "{}"), 409, "invalid-deployment-state", null);
+        MvcTestResult paused = expectSuccess(post("/api/v1/deployments/shop-1/pause", "{\"reason\": \"lunch\"}"));
+        assertThat(paused).bodyJson().extractingPath("$.state").isEqualTo("PAUSED");
+        assertThat(lastEvent().entry().message()).contains("pause requested by ada: lunch");
+        MvcTestResult aborted = expectSuccess(post("/api/v1/deployments/shop-1/abort", "{}"));
+        assertThat(aborted).bodyJson().extractingPath("$.state").isEqualTo("ROLLING_BACK");
+        assertThat(get("/api/v1/deployments?application=shop"))
+                .bodyJson()
+                .extractingPath("$.items[0].release.version")
+                .isEqualTo("1.0");
+        expectProblem(call(HttpMethod.GET, "/api/v1/deployments/shop-7"), 404, "deployment-not-found", null);
+    }
+
+    @Test
+    void deploymentStartsFromPodsOfAbortedFirstDeployment() {
+        declareAll();
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
+            return change.put(
+                    RegionResources.POD_SET,
+                    new PodSet(new ClusterId("shop"), new RegionId("eu"), 1, 2, Set.of(), Revision.NONE));
+        });
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+        Deployment started = store.<Optional<Deployment>>read(
+                        view -> Workloads.latestDeployment(view, new ClusterId("shop")))
+                .orElseThrow();
+        assertThat(started.regions().values())
+                .singleElement()
+                .satisfies(rollout -> assertThat(rollout.previousRelease()).contains(1L));
+    }
+
+    @Test
+    void forceDeletesLostHostWithItsInstances() {
+        expectSuccess(put("/api/v1/hosts/box", HOST));
+        Instance stored = store.change(change -> {
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
+            return Workloads.putInstances(change, List.of(INSTANCE)).getFirst();
+        });
+        expectProblem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
+        Instance stopping = store.change(change -> {
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "ended"));
+            return Workloads.putInstances(change, List.of(stored.transitionTo(Instance.State.STOPPING, change.now())))
+                    .getFirst();
+        });
+        expectProblem(delete("/api/v1/hosts/box"), 409, "host-in-use", null);
+        expectProblem(delete("/api/v1/hosts/box?force=true"), 422, "validation-failed", "reason");
+        // If no other host had capacity, the instance was never replaced and is still RUNNING.
+        store.change(change -> {
+            change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "running again"));
+            return Workloads.putInstances(change, List.of(stopping.transitionTo(Instance.State.RUNNING, change.now())))
+                    .getFirst();
+        });
+        expectSuccess(delete("/api/v1/hosts/box?force=true&reason=gone"));
+        assertThat(lastEvent().entry().message()).isEqualTo("Host box was deleted: gone");
+        assertThat(store.<List<Instance>>read(view -> view.resources(RegionResources.INSTANCE)))
+                .isEmpty();
+    }
+
+    @Test
+    void deploymentRequiresHostCapacity() {
+        declareAll();
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION.replace("2", "5")));
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 409, "insufficient-capacity", "application");
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION.replace("2", "4")));
+        expectSuccess(post("/api/v1/deployments", DEPLOYMENT));
+    }
+
+    @Test
+    void deploymentRequiresAtLeastOneInstance() {
+        declareAll();
+        expectSuccess(put("/api/v1/applications/shop", APPLICATION.replace("2", "0")));
+        expectProblem(post("/api/v1/deployments", DEPLOYMENT), 422, "validation-failed", "application");
+    }
+
+    @Test
+    void fetchesInstanceOutputFromHost() throws IOException {
+        HttpServer agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        agent.createContext("/api/v1/host/instances/shop-1-a/output", exchange -> {
+            byte[] response = "[\"%s\", \"%s\"]"
+                    .formatted(
+                            exchange.getRequestURI().getQuery(),
+                            exchange.getRequestHeaders().getFirst(HostApi.HOST_HEADER))
+                    .getBytes(UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
+            exchange.close();
+        });
+        agent.start();
+        String output = "/api/v1/applications/shop/instances/shop-1-a/output?lines=7";
+        try {
+            expectSuccess(put(
+                    "/api/v1/hosts/box",
+                    HOST.replaceFirst(
+                            "\"agent\": \"[^\"]*\"",
+                            "\"agent\": \"127.0.0.1:" + agent.getAddress().getPort() + "\"")));
+            expectProblem(call(HttpMethod.GET, output), 404, "node-not-found", null);
+            store.change(change -> {
+                change.record(JournalEntry.of(EventType.INSTANCES_CHANGED, "test", "made"));
+                return Workloads.putInstances(change, List.of(INSTANCE)).getFirst();
+            });
+            assertThat(get(output)).bodyJson().isLenientlyEqualTo("[\"lines=7\", \"box\"]");
+            expectProblem(call(HttpMethod.GET, output.replace("7", "0")), 422, "validation-failed", "lines");
+        } finally {
+            agent.stop(0);
+        }
+        expectProblem(call(HttpMethod.GET, output), 503, "service-unavailable", null);
+    }
+
+    @Test
+    void clusterAndApplicationChangeIndependently() {
+        declareAll();
+        String declaration = """
+                {"drainTimeout": "7s"}""";
+        expectSuccess(put("/api/v1/clusters/shop", declaration));
+        assertThat(get("/api/v1/applications/shop")).hasStatus(HttpStatus.OK);
+        expectSuccess(delete("/api/v1/applications/shop"));
+        assertThat(get("/api/v1/clusters/shop")).hasStatus(HttpStatus.OK);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.region.deployment.api;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package dev.holdfast.region.deployment.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.topology.ClusterSettings;
+import dev.holdfast.region.deployment.decision.ObservedPods;
+import dev.holdfast.region.deployment.model.ApplicationSettings;
+import dev.holdfast.region.deployment.model.Container;
+import dev.holdfast.region.deployment.model.PodSet;
+import dev.holdfast.region.deployment.model.Release;
+import dev.holdfast.region.deployment.model.RolloutPlan;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+@EnableKubernetesMockClient(crud = true, https = false)
+class KubernetesDeployerTest {
+
+    private static final ClusterId SHOP = new ClusterId("shop");
+    private static final RegionId EU = new RegionId("eu");
+
+    @SuppressWarnings("NullAway.Init") // Injected by the extension.
+    private KubernetesClient client;
+
+    @Test
+    void reportsListedReplicaCountWhenApplyFails() {
+        PodSet pods = new PodSet(SHOP, EU, 1, 3, Set.of(), Revision.NONE);
+        Map<String, String> labels = new HashMap<>(KubernetesLabels.forRelease(pods));
+        labels.putAll(KubernetesLabels.MANAGED_BY_HOLDFAST);
+        createDeployment("running", labels);
+        // Applying fails because an unmanaged object has the name of the release.
+        createDeployment(pods.name(), Map.of());
+        Container container = new Container("shop:1", 8080, Optional.empty(), Optional.empty());
+        DesiredPods.Spec spec = new DesiredPods.Spec(
+                new Release("1", Optional.empty(), List.of(), Map.of(), Optional.of(container), Optional.empty()),
+                new ApplicationSettings(
+                        Map.of(EU, new ApplicationSettings.RegionSettings(3, Map.of())),
+                        RolloutPlan.DEFAULT,
+                        Duration.ofSeconds(5)),
+                ClusterSettings.DEFAULT,
+                Optional.empty());
+
+        try (KubernetesDeployer deployer = new KubernetesDeployer(Map.of(EU, client), Runnable::run, () -> 0)) {
+            deployer.submit(List.of(new DesiredPods(pods, Optional.of(spec))), () -> true);
+
+            assertThat(deployer.observedPods(SHOP))
+                    .isEqualTo(Map.of(EU, Map.of(1L, new ObservedPods(true, 7, Set.of()))));
+        }
+    }
+
+    private void createDeployment(String name, Map<String, String> labels) {
+        client.resource(new DeploymentBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withLabels(labels)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withReplicas(7)
+                        .endSpec()
+                        .build())
+                .create();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.region.deployment.kubernetes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.holdfast.region.evacuation.decision;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.region.evacuation.plan;
-
-import org.jspecify.annotations.NullMarked;

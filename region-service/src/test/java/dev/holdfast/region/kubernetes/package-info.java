@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.region.kubernetes;
-
-import org.jspecify.annotations.NullMarked;

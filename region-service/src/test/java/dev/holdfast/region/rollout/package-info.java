@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.region.rollout;
-
-import org.jspecify.annotations.NullMarked;

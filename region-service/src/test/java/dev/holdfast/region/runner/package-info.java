@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.region.runner;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.region.scaling;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.region.workload;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package dev.holdfast.api.replication;
+
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.NodeId;
+import dev.holdfast.model.id.Revision;
+import dev.holdfast.model.policy.FailoverPolicy.Durability;
+import dev.holdfast.model.replication.ActiveFailover;
+import dev.holdfast.model.replication.ClusterPrimary;
+import dev.holdfast.model.replication.FailoverPhase;
+import dev.holdfast.model.replication.GlobalPause;
+import dev.holdfast.model.replication.HookRun;
+import dev.holdfast.model.replication.MaintenanceTasks;
+import dev.holdfast.model.replication.PendingDataLossCheck;
+import dev.holdfast.model.replication.PrimaryRecord;
+import dev.holdfast.model.replication.PrimaryState;
+import dev.holdfast.model.replication.Rejection;
+import dev.holdfast.model.replication.ScheduledSwitchover;
+import dev.holdfast.model.replication.SyncQuorum;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The API representation of a cluster's primary.
+ *
+ * @param epoch increases whenever the primary may change
+ * @param since when the phase started
+ * @param primary the only node that may be primary in this epoch
+ * @param confirmed whether the node has been observed as primary since it was designated
+ * @param guaranteed the synchronous quorum that is guaranteed to have every acknowledged write
+ * @param desired the synchronous quorum that PostgreSQL is configured to wait for
+ * @param durability the effective durability: ASYNC while only a lease constrains the primary
+ * @param durabilityRisks reasons why {@code guaranteed} may lack acknowledged writes; empty if there are none
+ * @param lease how long the primary may run without contact with a controller; empty if it needs no lease
+ * @param pendingDataLossChecks former primaries that must return before their data loss can be measured
+ * @param activeFailover the failover or switchover in progress
+ * @param blocked why no action is taken despite a problem
+ * @param pendingReinit nodes that must be cloned again before they count as standbys
+ * @param maintenanceTasks pending clones and restarts, and the result of each node's latest restart
+ * @param paused present while automatic failover is paused for this cluster
+ * @param globalPause present while automatic failover is paused for all clusters
+ * @param scheduled the scheduled switchover
+ * @param hooks hooks that are due and have not responded, and hooks that rejected the switchover
+ * @param warnings side effects of an accepted request, such as replication slots that are lost; otherwise empty
+ */
+public record PrimaryView(
+        ClusterId cluster,
+        long epoch,
+        FailoverPhase phase,
+        Instant since,
+        NodeId primary,
+        boolean confirmed,
+        SyncQuorum guaranteed,
+        SyncQuorum desired,
+        Durability durability,
+        List<String> durabilityRisks,
+        Optional<Duration> lease,
+        List<PendingDataLossCheck> pendingDataLossChecks,
+        Optional<ActiveFailover> activeFailover,
+        Optional<Rejection> blocked,
+        Set<NodeId> pendingReinit,
+        MaintenanceTasks maintenanceTasks,
+        Optional<ClusterPrimary.Pause> paused,
+        Optional<ClusterPrimary.Pause> globalPause,
+        Optional<ScheduledSwitchover> scheduled,
+        List<HookRun> hooks,
+        List<String> warnings,
+        Revision version) {
+
+    public PrimaryView {
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Returns the view of the primary and the global pause. */
+    public static PrimaryView of(Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary) {
+        return of(globalPause, requirePrimary, List.of());
+    }
+
+    /** Returns the view for the response to a request that has side effects. */
+    public static PrimaryView of(
+            Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary, List<String> warnings) {
+        PrimaryRecord record = requirePrimary.record();
+        return new PrimaryView(
+                requirePrimary.cluster(),
+                record.fencingToken().epoch(),
+                record.phase(),
+                record.since(),
+                record.primaryState().primary(),
+                record.primaryState().confirmed(),
+                record.primaryState().guaranteed(),
+                record.primaryState().desired(),
+                record.primaryState().reliesOnLease() ? Durability.ASYNC : Durability.QUORUM,
+                record.drift().durabilityRisks(),
+                record.primaryState().lease().map(PrimaryState.Lease::maxDuration),
+                record.possibleDataLosses(),
+                record.activeFailover(),
+                record.blocked(),
+                record.pendingReinit(),
+                record.maintenanceTasks(),
+                requirePrimary.paused(),
+                globalPause.map(GlobalPause::pause),
+                requirePrimary.scheduled(),
+                requirePrimary.hooks().runs(),
+                warnings,
+                version(globalPause, requirePrimary));
+    }
+
+    /** Returns the latest revision that affects the view, including the global pause. */
+    public static Revision version(Optional<GlobalPause> globalPause, ClusterPrimary requirePrimary) {
+        return globalPause
+                .map(GlobalPause::version)
+                .filter(pause -> pause.isAfter(requirePrimary.version()))
+                .orElse(requirePrimary.version());
+    }
+}

@@ -1,0 +1,250 @@
+package dev.holdfast.model.check;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.id.ClusterId;
+import dev.holdfast.model.id.RegionId;
+import dev.holdfast.model.traffic.NodeTls;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.DecimalMin;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * Defines how the observers check each node of a cluster. Omitted fields take their defaults. The defaults are faster
+ * for {@code POSTGRESQL}, because a failover waits for the verdict.
+ *
+ * @param type default {@code HTTP}, or {@code POSTGRESQL} in a PostgreSQL cluster that omits the whole check
+ * @param path the path that HTTP and HTTPS checks request; default {@code /}
+ * @param expectedStatus the statuses that count as success, such as {@code 200-299} (default) or {@code 200,301-302}
+ * @param port the port to check; default: the node's port
+ * @param tlsVerify whether a check over TLS requires a trusted certificate; default true
+ * @param interval the time between checks of a healthy node, at least 50 ms; default 1 s
+ * @param fastInterval the time between checks from the first failure until the node is UP, between 50 ms and
+ *     {@code interval}; default: see {@link #effectiveFastInterval}
+ * @param timeout the timeout of one check, at most the fast interval; default 500 ms, or 200 ms for {@code POSTGRESQL}
+ *     without SQL
+ * @param rise the number of fast intervals during which all checks must pass to change DOWN to UP; checks run even more
+ *     often during this time; default 2 (at startup, one success is sufficient)
+ * @param fall the number of consecutive failures that change UP to DOWN; default 3
+ * @param jitter the fraction of the interval by which a check may run early, 0 to 0.5; default 0.1. Checks never run
+ *     late: see {@link #maxDetectionTime}
+ * @param degradedAfter a successful check that takes longer is degraded; default: disabled
+ * @param authorization a secret: the {@code Authorization} header of HTTP and HTTPS checks, or the password of
+ *     {@code REDIS} and {@code POSTGRESQL} checks
+ * @param http additional settings for HTTP and HTTPS checks
+ * @param tcp the data that TCP and TLS checks send and expect
+ * @param certificate the certificate expiry thresholds for checks over TLS
+ * @param grpc the settings for GRPC checks
+ * @param redis the settings for REDIS checks
+ * @param dns the query of DNS checks; required for that type
+ * @param heartbeat the settings for HEARTBEAT checks
+ * @param flapDamping a longer recovery period for nodes that fail repeatedly; default: disabled
+ * @param dependsOn clusters that the nodes require; while one is unavailable, failed checks do not count against the
+ *     nodes; default: none
+ * @param serverName the name that checks over TLS use for SNI, certificate verification and, unless overridden, the
+ *     {@code Host} header; default: the node's address, and for SNI the name in {@link NodeTls}, if set
+ * @param postgresql the SQL settings for POSTGRESQL checks; default: no SQL, so no credentials are needed
+ * @param regions overrides for the nodes in specific regions; default: none
+ */
+@RecordBuilder
+@RecordBuilder.Options(inheritComponentAnnotations = false)
+public record HealthCheck(
+        CheckType type,
+
+        @Size(max = 2048)
+        @Pattern(regexp = "/[\\x21-\\x7e]*", message = "must start with a slash and must not contain spaces")
+        String path,
+
+        @Size(max = 200)
+        @Pattern(
+                regexp = "[1-5]\\d\\d(-[1-5]\\d\\d)?(, ?[1-5]\\d\\d(-[1-5]\\d\\d)?)*",
+                message = "must be statuses and ranges, such as \"200\", \"200-299\" or \"200,301-302\"")
+        String expectedStatus,
+
+        Optional<@Min(1) @Max(65_535) Integer> port,
+        Boolean tlsVerify,
+        @DurationMin(millis = 50) @DurationMax(hours = 1) Duration interval,
+        Optional<@DurationMin(millis = 50) @DurationMax(hours = 1) Duration> fastInterval,
+        @DurationMin(millis = 10) @DurationMax(minutes = 1) Duration timeout,
+        @Min(1) @Max(100) Integer rise,
+        @Min(1) @Max(100) Integer fall,
+        @DecimalMin("0.0") @DecimalMax("0.5") Double jitter,
+        Optional<@DurationMin(millis = 1) @DurationMax(minutes = 1) Duration> degradedAfter,
+        Optional<
+                        @Size(max = 4096)
+                        @Pattern(
+                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
+                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
+                        String>
+                authorization,
+        Optional<@Valid HttpCheck> http,
+        Optional<@Valid TcpCheck> tcp,
+        Optional<@Valid CertificateCheck> certificate,
+        Optional<@Valid GrpcCheck> grpc,
+        Optional<@Valid RedisCheck> redis,
+        Optional<@Valid DnsCheck> dns,
+        Optional<@Valid HeartbeatCheck> heartbeat,
+        Optional<@Valid FlapDamping> flapDamping,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 20)
+        List<@NotNull ClusterId> dependsOn,
+
+        Optional<
+                        @Size(max = 253)
+                        @Pattern(
+                                regexp = "([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*"
+                                        + "[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?",
+                                message = "must be a host name, such as shop.example.com")
+                        String>
+                serverName,
+
+        Optional<@Valid PostgresCheck> postgresql,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Size(max = 100)
+        Map<RegionId, @NotNull @Valid RegionalCheck> regions)
+        implements HealthCheckBuilder.With {
+
+    /** PostgreSQL forks a process for each check, so a healthy server should receive only a few checks per second. */
+    private static final Duration POSTGRES_FAST_INTERVAL = Duration.ofMillis(250);
+
+    public static final HealthCheck DEFAULT = defaultOf(CheckType.HTTP);
+
+    public static final HealthCheck POSTGRESQL = defaultOf(CheckType.POSTGRESQL);
+
+    public HealthCheck {
+        type = requireNonNullElse(type, CheckType.HTTP);
+        path = requireNonNullElse(path, "/");
+        expectedStatus = requireNonNullElse(expectedStatus, "200-299");
+        tlsVerify = requireNonNullElse(tlsVerify, true);
+        boolean quick = type == CheckType.POSTGRESQL && postgresql.isEmpty();
+        interval = requireNonNullElse(interval, Duration.ofSeconds(1));
+        timeout = requireNonNullElse(timeout, quick ? Duration.ofMillis(200) : Duration.ofMillis(500));
+        rise = requireNonNullElse(rise, 2);
+        fall = requireNonNullElse(fall, 3);
+        jitter = requireNonNullElse(jitter, 0.1);
+        dependsOn = requireNonNullElse(dependsOn, List.of());
+        regions = requireNonNullElse(regions, Map.of());
+    }
+
+    /** Creates a check without type-specific settings. */
+    public HealthCheck(
+            CheckType type,
+            String path,
+            String expectedStatus,
+            Optional<Integer> port,
+            Boolean tlsVerify,
+            Duration interval,
+            Optional<Duration> fastInterval,
+            Duration timeout,
+            Integer rise,
+            Integer fall,
+            Double jitter) {
+        this(
+                type,
+                path,
+                expectedStatus,
+                port,
+                tlsVerify,
+                interval,
+                fastInterval,
+                timeout,
+                rise,
+                fall,
+                jitter,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of());
+    }
+
+    @SuppressWarnings("NullAway") // The constructor replaces null with the default.
+    private static HealthCheck defaultOf(CheckType type) {
+        return new HealthCheck(
+                type, null, null, Optional.empty(), null, null, Optional.empty(), null, null, null, null);
+    }
+
+    /**
+     * Returns the time between checks of a node that is not known to be healthy: the declared fast interval, or else
+     * the interval. For {@code POSTGRESQL} the default is 250 ms, if the interval and timeout allow it.
+     */
+    public Duration effectiveFastInterval() {
+        Duration shortest =
+                type == CheckType.POSTGRESQL ? Collections.max(List.of(POSTGRES_FAST_INTERVAL, timeout)) : interval;
+        return fastInterval.orElseGet(() -> Collections.min(List.of(shortest, interval)));
+    }
+
+    /** Returns the maximum time from a node failure to a DOWN opinion. */
+    public Duration maxDetectionTime() {
+        return interval.plus(effectiveFastInterval().multipliedBy(fall - 1L)).plus(timeout);
+    }
+
+    /** Returns whether the check connects over TLS. */
+    public boolean usesTls() {
+        return type == CheckType.HTTPS
+                || type == CheckType.TLS
+                || (type == CheckType.GRPC && grpc.orElse(GrpcCheck.DEFAULT).tls());
+    }
+
+    /** Returns a copy with secrets masked. */
+    public HealthCheck withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
+    }
+
+    /** Returns the check with the overrides of the region applied. */
+    public HealthCheck forRegion(RegionId region) {
+        RegionalCheck overrides = regions.get(region);
+        return overrides == null ? this : with(overrides, authorization, Map.of());
+    }
+
+    private HealthCheck with(
+            RegionalCheck overrides, Optional<String> secret, Map<RegionId, RegionalCheck> otherRegions) {
+        return with().port(overrides.port().or(() -> port))
+                .interval(overrides.interval().orElse(interval))
+                .fastInterval(overrides.fastInterval().or(() -> fastInterval))
+                .timeout(overrides.timeout().orElse(timeout))
+                .rise(overrides.rise().orElse(rise))
+                .fall(overrides.fall().orElse(fall))
+                .degradedAfter(overrides.degradedAfter().or(() -> degradedAfter))
+                .authorization(secret)
+                .regions(otherRegions)
+                .build();
+    }
+
+    /** Returns the base check and its variant for each region that has overrides. */
+    public Stream<HealthCheck> regionalVariants() {
+        return Stream.concat(Stream.of(this), regions.keySet().stream().map(this::forRegion));
+    }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "HealthCheck[type=%s, path=%s, port=%s, interval=%s, timeout=%s]"
+                .formatted(type, path, port, interval, timeout);
+    }
+}

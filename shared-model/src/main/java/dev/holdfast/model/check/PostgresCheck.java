@@ -1,0 +1,58 @@
+package dev.holdfast.model.check;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.policy.ConsistencyCheck;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * The SQL part of a POSTGRESQL check, which runs after the server has responded. The session is read-only and is reused
+ * between checks.
+ *
+ * @param user the login user, with {@link HealthCheck#authorization} as the password; {@code maximumLag} requires the
+ *     role {@code pg_monitor}
+ * @param database default {@code postgres}
+ * @param tls whether TLS is required; the certificate must be trusted and match the node's address unless
+ *     {@link HealthCheck#tlsVerify} is off; default false, which leaves the choice to the server
+ * @param role default {@link Role#ANY}
+ * @param maximumLag the maximum lag of a standby, in bytes of WAL; default: no limit
+ * @param query a single SELECT that must succeed; default: none
+ * @param expected the first value that the query must return, as text; default: any
+ */
+public record PostgresCheck(
+        @NotBlank @Size(max = 63) String user,
+
+        @Pattern(regexp = ".*\\S.*", message = "must not be blank") @Size(max = 63)
+        String database,
+
+        Boolean tls,
+        Role role,
+        Optional<@Min(0) Long> maximumLag,
+
+        Optional<
+                        @Size(max = ConsistencyCheck.MAX_SQL_LENGTH)
+                        @Pattern(
+                                regexp = ConsistencyCheck.SINGLE_SELECT_PATTERN,
+                                message = ConsistencyCheck.SINGLE_SELECT_MESSAGE)
+                        String>
+                query,
+
+        Optional<@Size(max = 4096) String> expected) {
+
+    /** The role that the server must have. */
+    public enum Role {
+        PRIMARY,
+        STANDBY,
+        ANY
+    }
+
+    public PostgresCheck {
+        database = requireNonNullElse(database, "postgres");
+        tls = requireNonNullElse(tls, false);
+        role = requireNonNullElse(role, Role.ANY);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.holdfast.model.hook;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * A webhook that is called with POST when a primary is replaced. The body describes the failover, and any 2xx status
+ * means success. Transient failures are retried within {@code timeout}, with the same {@code Idempotency-Key}.
+ *
+ * @param name unique among the hooks of a cluster
+ * @param url http or https, without user, password or query; visible to all users
+ * @param timeout the total for all attempts of one run; default 2 s for BEFORE and 10 s for AFTER
+ * @param onFailure default {@code CONTINUE}
+ * @param authorization the value of the {@code Authorization} header, such as {@code "Bearer …"}; a secret
+ */
+public record FailoverHook(
+        @NotNull
+        @Size(max = 63)
+        @Pattern(
+                regexp = "[a-z0-9]([a-z0-9-]*[a-z0-9])?",
+                message = "must be lower-case letters, digits and hyphens, such as \"notify-on-call\"")
+        String name,
+
+        @NotNull
+        @Size(max = 2048)
+        @Pattern(regexp = "https?://[\\x21-\\x7e]+", message = "must be an http or https URL")
+        String url,
+
+        @NotNull When when,
+        @DurationMin(millis = 100) @DurationMax(minutes = 1) Duration timeout,
+        OnFailure onFailure,
+
+        Optional<
+                        @Size(max = 4096)
+                        @Pattern(
+                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
+                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
+                        String>
+                authorization) {
+
+    /** When the hook is called. */
+    public enum When {
+        /**
+         * A switchover waits for the hook before stopping the primary. A failover calls it in parallel with fencing.
+         */
+        BEFORE,
+        /** After writes are acknowledged and verified again, or after the failover was aborted. */
+        AFTER
+    }
+
+    /** The effect of a hook failure. */
+    public enum OnFailure {
+        /** The failure is recorded in the journal. */
+        CONTINUE,
+        /** A switchover is aborted before the primary is stopped. A failover continues. */
+        ABORT
+    }
+
+    public FailoverHook {
+        timeout = requireNonNullElse(timeout, when == When.AFTER ? Duration.ofSeconds(10) : Duration.ofSeconds(2));
+        onFailure = requireNonNullElse(onFailure, OnFailure.CONTINUE);
+    }
+
+    /** Returns a copy with secrets masked. */
+    public FailoverHook withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
+    }
+
+    public FailoverHook withAuthorization(Optional<String> value) {
+        return new FailoverHook(name, url, when, timeout, onFailure, value);
+    }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "FailoverHook[name=" + name + ", url=" + url + ", when=" + when + ", timeout=" + timeout + ", onFailure="
+                + onFailure + "]";
+    }
+}

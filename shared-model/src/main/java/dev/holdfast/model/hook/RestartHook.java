@@ -1,0 +1,60 @@
+package dev.holdfast.model.hook;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * A webhook that restarts one node. It is called with POST and the JSON body
+ * {@code {"operation", "cluster", "node", "address"}}. 200 and 204 mean that the old process has exited. 202 means that
+ * the restart has begun; the call is then repeated with the same {@code Idempotency-Key} until the old process has
+ * exited.
+ *
+ * @param url http or https, without user, password or query; {@code {node}} expands to the node ID
+ * @param timeout the timeout of one call; default 60 s
+ * @param authorization the value of the {@code Authorization} header, such as {@code "Bearer …"}; a secret
+ */
+public record RestartHook(
+        @NotNull
+        @Size(max = 2048)
+        @Pattern(regexp = "https?://[\\x21-\\x7e]+", message = "must be an http or https URL")
+        String url,
+
+        @DurationMin(millis = 100) @DurationMax(hours = 1) Duration timeout,
+
+        Optional<
+                        @Size(max = 4096)
+                        @Pattern(
+                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
+                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
+                        String>
+                authorization) {
+
+    /** Replaces a secret in all output. In a declaration, it means that the stored secret is retained. */
+    public static final String MASKED = "***";
+
+    public RestartHook {
+        timeout = requireNonNullElse(timeout, Duration.ofSeconds(60));
+    }
+
+    /** Returns a copy with secrets masked. */
+    public RestartHook withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> MASKED));
+    }
+
+    public RestartHook withAuthorization(Optional<String> value) {
+        return new RestartHook(url, timeout, value);
+    }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "RestartHook[url=" + url + ", timeout=" + timeout + "]";
+    }
+}

@@ -1,0 +1,137 @@
+package dev.holdfast.model.policy;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * The settings of a cluster of PostgreSQL servers managed by Holdfast. Omitted fields take their defaults.
+ *
+ * @param failover the failover policy
+ * @param listeners the gateway ports that accept connections for the cluster
+ * @param parameters server parameters by name; default: none
+ */
+public record PostgresSettings(
+        @Valid FailoverPolicy failover,
+        @Valid Listeners listeners,
+
+        @Size(max = MAX_PARAMETERS)
+        Map<
+                        @Pattern(regexp = PARAMETER_NAME_PATTERN, message = "must be a valid parameter name") String,
+                        @NotNull @Size(max = MAX_VALUE_LENGTH) String>
+                parameters) {
+
+    /** Sufficient in practice; PostgreSQL has between 300 and 400 parameters in total. */
+    public static final int MAX_PARAMETERS = 200;
+
+    /** In characters. */
+    public static final int MAX_VALUE_LENGTH = 1000;
+
+    /** Matches parameter names in PostgreSQL's notation, including those of extensions. */
+    public static final String PARAMETER_NAME_PATTERN = "[a-z_][a-z0-9_]{0,62}(\\.[a-z_][a-z0-9_]{0,62})?";
+
+    public static final PostgresSettings DEFAULT = new PostgresSettings(FailoverPolicy.DEFAULT, Listeners.NONE);
+
+    public PostgresSettings {
+        failover = requireNonNullElse(failover, FailoverPolicy.DEFAULT);
+        listeners = requireNonNullElse(listeners, Listeners.NONE);
+        // A value may be null in the document. Validation reports that later.
+        parameters = Collections.unmodifiableMap(new TreeMap<>(requireNonNullElse(parameters, Map.of())));
+    }
+
+    /** Creates settings without server parameters. */
+    public PostgresSettings(FailoverPolicy failover, Listeners listeners) {
+        this(failover, listeners, Map.of());
+    }
+
+    /** The version of the PROXY protocol header that passes the client address to a server: text (1) or binary (2). */
+    public enum ProxyProtocol {
+        V1,
+        V2
+    }
+
+    public PostgresSettings with(FailoverPolicy policy) {
+        return new PostgresSettings(policy, listeners, parameters);
+    }
+
+    /**
+     * The TCP ports on every gateway that route to this cluster. Ports are unique across clusters.
+     *
+     * @param readWrite routes to the primary of the current epoch; default: none
+     * @param readOnly routes to healthy standbys whose lag is at most {@code maximumLag}; default: none
+     * @param holdTimeout how long a new connection waits for a primary before it is refused; default 30 s
+     * @param connectTimeout the timeout of one attempt to connect to a node; default 1 s
+     * @param idleTimeout the time after which an idle connection is closed; default 0 (never)
+     * @param maxConnections the limit for this cluster on each gateway, including waiting connections; default 1000
+     * @param maximumLag the maximum lag of a standby, in bytes of WAL; default 16777216 (16 MiB)
+     * @param proxyProtocol the PROXY protocol version that gateways send to nodes; default: disabled
+     */
+    public record Listeners(
+            Optional<@Min(1) @Max(65_535) Integer> readWrite,
+            Optional<@Min(1) @Max(65_535) Integer> readOnly,
+
+            @DurationMin(millis = 0) @DurationMax(minutes = 10)
+            Duration holdTimeout,
+
+            @DurationMin(millis = 10) @DurationMax(minutes = 1)
+            Duration connectTimeout,
+
+            @DurationMin(millis = 0) @DurationMax(hours = 24 * 7)
+            Duration idleTimeout,
+
+            @Min(1) @Max(100_000) Integer maxConnections,
+            @Min(0) Long maximumLag,
+            Optional<ProxyProtocol> proxyProtocol) {
+
+        @SuppressWarnings("NullAway") // The constructor replaces null with the default.
+        public static final Listeners NONE =
+                new Listeners(Optional.empty(), Optional.empty(), null, null, null, null, null, Optional.empty());
+
+        public Listeners {
+            holdTimeout = requireNonNullElse(holdTimeout, Duration.ofSeconds(30));
+            connectTimeout = requireNonNullElse(connectTimeout, Duration.ofSeconds(1));
+            idleTimeout = requireNonNullElse(idleTimeout, Duration.ZERO);
+            maxConnections = requireNonNullElse(maxConnections, 1000);
+            maximumLag = requireNonNullElse(maximumLag, 16L << 20);
+        }
+
+        /** Creates listeners without the PROXY protocol. */
+        public Listeners(
+                Optional<Integer> readWrite,
+                Optional<Integer> readOnly,
+                Duration holdTimeout,
+                Duration connectTimeout,
+                Duration idleTimeout,
+                Integer maxConnections,
+                Long maximumLag) {
+            this(
+                    readWrite,
+                    readOnly,
+                    holdTimeout,
+                    connectTimeout,
+                    idleTimeout,
+                    maxConnections,
+                    maximumLag,
+                    Optional.empty());
+        }
+
+        /** Returns all configured ports. */
+        public List<Integer> ports() {
+            return Stream.concat(readWrite.stream(), readOnly.stream()).toList();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.holdfast.model.policy;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.holdfast.model.hook.FailoverHook;
+import dev.holdfast.model.hook.RestartHook;
+import dev.holdfast.model.id.NodeId;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * The HTTP webhooks that fence and promote the nodes of a generic service: the active node of an active-passive
+ * cluster, or the required spares of an N+1 cluster. In each URL, {@code {node}} expands to the node ID and
+ * {@code {address}} to its {@code host:port}. Omitted fields take their defaults.
+ *
+ * @param fence 200 or 204 means that the node has stopped serving until a later call allows it again; optional only in
+ *     an N+1 cluster
+ * @param promote 200 or 204 means that the node is active
+ * @param verify called for the new active node; default: its health check is sufficient
+ * @param rejoin 200 or 204 means that the node is a standby of the active node, or has rejoined an N+1 cluster;
+ *     default: no call
+ * @param primary the node that is active when the cluster is declared; default: the node with the highest priority
+ * @param timeout the timeout of one call; default 5 s
+ * @param authorization the value of the {@code Authorization} header of each call; a secret
+ * @param timing the failover timeouts
+ * @param flapping the number of automatic failovers after which an operator's acknowledgment is required
+ * @param hooks the hooks that are called before and after a failover; default: none
+ */
+public record WebhookSettings(
+        Optional<@Size(max = 2048) @Pattern(regexp = URL, message = URL_MESSAGE) String> fence,
+
+        @NotNull @Size(max = 2048) @Pattern(regexp = URL, message = URL_MESSAGE)
+        String promote,
+
+        Optional<@Size(max = 2048) @Pattern(regexp = URL, message = URL_MESSAGE) String> verify,
+        Optional<@Size(max = 2048) @Pattern(regexp = URL, message = URL_MESSAGE) String> rejoin,
+        Optional<NodeId> primary,
+
+        @DurationMin(millis = 100) @DurationMax(minutes = 10)
+        Duration timeout,
+
+        Optional<
+                        @Size(max = 4096)
+                        @Pattern(
+                                regexp = "[\\x21-\\x7e]([\\x20-\\x7e]*[\\x21-\\x7e])?",
+                                message = "must be visible ASCII, such as \"Bearer TOKEN\"")
+                        String>
+                authorization,
+
+        FailoverPolicy.@Valid Timing timing,
+        FailoverPolicy.@Valid Flapping flapping,
+        @Size(max = 10) List<@NotNull @Valid FailoverHook> hooks) {
+
+    static final String URL = "https?://[\\x21-\\x7e]+";
+
+    static final String URL_MESSAGE = "must be an http or https URL";
+
+    public WebhookSettings {
+        timeout = requireNonNullElse(timeout, Duration.ofSeconds(5));
+        timing = requireNonNullElse(timing, FailoverPolicy.Timing.DEFAULT);
+        flapping = requireNonNullElse(flapping, FailoverPolicy.Flapping.DEFAULT);
+        hooks = requireNonNullElse(hooks, List.of());
+    }
+
+    /**
+     * Returns the equivalent failover policy. The fence hook's response is the proof of fencing, and data durability is
+     * not guaranteed.
+     */
+    public FailoverPolicy toFailoverPolicy() {
+        return new FailoverPolicy(
+                FailoverPolicy.Durability.FENCE,
+                1,
+                FailoverPolicy.OnCrash.RESTART,
+                0L,
+                timing,
+                flapping,
+                hooks,
+                FailoverPolicy.Verification.NONE,
+                FailoverPolicy.OnStandbyLoss.WAIT);
+    }
+
+    public WebhookSettings with(List<FailoverHook> newHooks) {
+        return new WebhookSettings(
+                fence, promote, verify, rejoin, primary, timeout, authorization, timing, flapping, newHooks);
+    }
+
+    public WebhookSettings withAuthorization(Optional<String> value) {
+        return new WebhookSettings(fence, promote, verify, rejoin, primary, timeout, value, timing, flapping, hooks);
+    }
+
+    /** Returns a copy with secrets masked. */
+    public WebhookSettings withMaskedSecret() {
+        return withAuthorization(authorization.map(secret -> RestartHook.MASKED));
+    }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "WebhookSettings[fence=" + fence + ", promote=" + promote + ", verify=" + verify + ", rejoin=" + rejoin
+                + ", primary=" + primary + ", timeout=" + timeout + "]";
+    }
+}

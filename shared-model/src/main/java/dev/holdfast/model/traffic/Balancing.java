@@ -1,0 +1,65 @@
+package dev.holdfast.model.traffic;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * The load balancing settings of a cluster.
+ *
+ * @param policy default {@code WEIGHTED_ROUND_ROBIN}
+ * @param hashKey the request attribute that {@code CONSISTENT_HASH} uses; default: the client address
+ * @param panicThreshold if less than this percentage of the serving nodes is available, traffic is balanced across all
+ *     of them; default 50; 0 disables panic mode
+ * @param preferZone whether gateways with a configured zone prefer nodes in it, in proportion to its capacity; default
+ *     false
+ * @param slowStart the time over which a new node ramps up from 10% to its full share; default 0 s (disabled)
+ * @param stickyCookie pins a client to one node or region; default: none
+ * @param regions the preference among regions; default: none
+ */
+public record Balancing(
+        BalancingPolicy policy,
+        Optional<@Valid HashKey> hashKey,
+        @Min(0) @Max(100) Integer panicThreshold,
+        Boolean preferZone,
+        @DurationMin(millis = 0) @DurationMax(hours = 1) Duration slowStart,
+        Optional<@Valid StickyCookie> stickyCookie,
+        Optional<@Valid RegionPreference> regions) {
+
+    public static final Balancing DEFAULT = new Balancing(BalancingPolicy.WEIGHTED_ROUND_ROBIN, Optional.empty(), 50);
+
+    public Balancing {
+        policy = requireNonNullElse(policy, BalancingPolicy.WEIGHTED_ROUND_ROBIN);
+        panicThreshold = requireNonNullElse(panicThreshold, 50);
+        preferZone = requireNonNullElse(preferZone, false);
+        slowStart = requireNonNullElse(slowStart, Duration.ZERO);
+    }
+
+    /** Creates settings without zone preference, slow start or sticky cookie. */
+    public Balancing(BalancingPolicy policy, Optional<HashKey> hashKey, Integer panicThreshold) {
+        this(policy, hashKey, panicThreshold, false, Duration.ZERO, Optional.empty());
+    }
+
+    /** Creates settings without a region preference. */
+    public Balancing(
+            BalancingPolicy policy,
+            Optional<HashKey> hashKey,
+            Integer panicThreshold,
+            Boolean preferZone,
+            Duration slowStart,
+            Optional<StickyCookie> stickyCookie) {
+        this(policy, hashKey, panicThreshold, preferZone, slowStart, stickyCookie, Optional.empty());
+    }
+
+    /** Returns a copy with this region preference. */
+    public Balancing with(RegionPreference preference) {
+        return new Balancing(
+                policy, hashKey, panicThreshold, preferZone, slowStart, stickyCookie, Optional.of(preference));
+    }
+}

@@ -1,0 +1,22 @@
+package dev.holdfast.model.traffic;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.Duration;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * The response cache settings, which apply unless a response specifies otherwise.
+ *
+ * @param staleIfError how long an expired response is still served if the nodes fail; default 1 h; 0 disables this
+ */
+public record CacheSettings(
+        @DurationMin(millis = 0) @DurationMax(hours = 168) Duration staleIfError) {
+
+    public static final CacheSettings DEFAULT = new CacheSettings(Duration.ofHours(1));
+
+    public CacheSettings {
+        staleIfError = requireNonNullElse(staleIfError, Duration.ofHours(1));
+    }
+}

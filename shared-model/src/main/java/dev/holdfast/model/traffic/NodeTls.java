@@ -1,0 +1,34 @@
+package dev.holdfast.model.traffic;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Optional;
+
+/**
+ * Defines how gateways verify the nodes of a cluster whose protocol is {@link NodeProtocol#HTTPS}.
+ *
+ * @param serverName the SNI name; certificates must match this name or the host of the node's address; default: that
+ *     host
+ * @param verify whether the certificate chain and name are verified; default true
+ * @param ca the only trusted CA certificates, in PEM format; default: the trust store of the gateway's JVM
+ */
+public record NodeTls(
+        Optional<
+                        @Size(max = 253)
+                        @Pattern(
+                                regexp = "([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*"
+                                        + "[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?",
+                                message = "must be a host name, such as shop.example.com")
+                        String>
+                serverName,
+        Boolean verify,
+        Optional<@Size(max = 65_536) String> ca) {
+
+    public static final NodeTls DEFAULT = new NodeTls(Optional.empty(), true, Optional.empty());
+
+    public NodeTls {
+        verify = requireNonNullElse(verify, true);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.holdfast.model.traffic;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * The retry policy of a cluster. A request that may have reached a node is retried only if it is idempotent.
+ *
+ * @param maxAttempts the total number of attempts, each on a different node; default 3; 1 disables retries
+ * @param perTryTimeout time after which an idempotent request without response headers is abandoned and sent to another
+ *     node, which executes it a second time; default: none
+ * @param hedge whether a safe request is also sent to another node when its node fails an immediate probe; default true
+ * @param requestTimeout the time until response headers, across all attempts, after which 504 is returned; default 30 s
+ * @param budgetPercent the allowed retries, as a percentage of the requests in the last 10 s; default 20
+ * @param budgetMinimumPerSecond the retries per second that are allowed regardless of request volume; default 3
+ */
+public record Retries(
+        @Min(1) @Max(10) Integer maxAttempts,
+        Optional<@DurationMin(millis = 10) @DurationMax(hours = 1) Duration> perTryTimeout,
+        Boolean hedge,
+        @DurationMin(millis = 10) @DurationMax(hours = 1) Duration requestTimeout,
+        @Min(0) @Max(100) Integer budgetPercent,
+        @Min(0) @Max(10_000) Integer budgetMinimumPerSecond) {
+
+    public static final Retries DEFAULT = new Retries(3, Optional.empty(), true, Duration.ofSeconds(30), 20, 3);
+
+    public Retries {
+        maxAttempts = requireNonNullElse(maxAttempts, 3);
+        hedge = requireNonNullElse(hedge, true);
+        requestTimeout = requireNonNullElse(requestTimeout, Duration.ofSeconds(30));
+        budgetPercent = requireNonNullElse(budgetPercent, 20);
+        budgetMinimumPerSecond = requireNonNullElse(budgetMinimumPerSecond, 3);
+    }
+
+    /** Returns the time after which a response is considered slow: {@code perTryTimeout} if set, otherwise 1 s. */
+    public Duration slowResponseTime() {
+        return perTryTimeout.orElse(Duration.ofSeconds(1));
+    }
+}

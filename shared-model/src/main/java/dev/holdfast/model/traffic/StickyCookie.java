@@ -1,0 +1,42 @@
+package dev.holdfast.model.traffic;
+
+import static java.util.Objects.requireNonNullElse;
+
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.Optional;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
+
+/**
+ * A gateway cookie that pins a client to a node or region for as long as that target is available.
+ *
+ * @param name the name of the cookie
+ * @param scope default {@code NODE}
+ * @param maxAge the cookie lifetime, up to the 400 days that browsers allow; default: until the browser is closed
+ */
+public record StickyCookie(
+        @NotNull @Size(max = 100) @Pattern(regexp = HashKey.TOKEN, message = HashKey.TOKEN_MESSAGE)
+        String name,
+
+        Optional<@DurationMin(seconds = 1) @DurationMax(days = 400) Duration> maxAge,
+
+        Scope scope) {
+
+    /** The target to which clients are pinned. */
+    public enum Scope {
+        NODE,
+        REGION
+    }
+
+    public StickyCookie {
+        scope = requireNonNullElse(scope, Scope.NODE);
+    }
+
+    /** Creates a cookie that pins clients to a node. */
+    public StickyCookie(String name, Optional<Duration> maxAge) {
+        this(name, maxAge, Scope.NODE);
+    }
+}

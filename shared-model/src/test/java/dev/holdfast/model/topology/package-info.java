@@ -1,4 +1,0 @@
-@NullMarked
-package dev.holdfast.model.topology;
-
-import org.jspecify.annotations.NullMarked;
